@@ -482,8 +482,8 @@
   name: guaranteed-without-requests
   mistake: A missing request makes a pod with limits Burstable.
   file: status/qos.ts
-  find: "request: amount(container, 'requests', resource) ?? amount(container, 'limits', resource),"
-  replace: "request: amount(container, 'requests', resource),"
+  find: "request: hasRequest ? amount(container, 'requests', resource) : limit"
+  replace: "request: hasRequest ? amount(container, 'requests', resource) : undefined"
 - step: "5.6"
   name: counts-the-attempts-that-are-left
   mistake: Uses the number of containers that still exist as the number of restarts.

@@ -242,8 +242,8 @@ steps:
           limit. Then ask whether all are missing, and whether all are there and equal.
         recipe: >-
           For each init container and app container, and each of `RESOURCES`, get `limit` and `request` with `amount`.
-          If all are undefined, return BestEffort. If each `limit` is defined and equals `request ?? limit`, return
-          Guaranteed. Otherwise, return Burstable.
+          If the container's `requests` lack the resource, `request` is `limit`. If all are undefined, return BestEffort.
+          If each `limit` is defined and equals its `request`, return Guaranteed. Otherwise, return Burstable.
   - id: "5.7"
     title: Graceful termination
     points: 10

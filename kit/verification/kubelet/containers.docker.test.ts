@@ -1,5 +1,6 @@
 /** Features that need a real Docker Engine: new limits for a running container, usage figures, shared process namespaces. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import Dockerode from 'dockerode'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { RuntimeService } from '#kit/contracts/cri.ts'
 import { eventually } from '#testing/eventually.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
@@ -64,6 +65,19 @@ describeWith(['docker'], 'containers of a real engine', () => {
     expect(after?.startedAtMs).toBe(before?.startedAtMs)
     expect(await kernelLimits(busy)).toEqual({ memory: `${128 * MEBIBYTE}`, quota: '20000' })
     await expect(runtime.updateContainerResources(busy, { memoryLimitBytes: 1 })).rejects.toThrow()
+  })
+
+  it('do not run the HEALTHCHECK of their image', async () => {
+    const docker = new Dockerode()
+    const { Id: image } = await docker.getContainer(busy).commit({ changes: 'HEALTHCHECK CMD false', pause: false })
+    const id = await pod.start('checked', 'sleep 1000', { image })
+    onTestFinished(async () => {
+      await runtime.removeContainer(id)
+      await docker.getImage(image).remove()
+    })
+    const { State } = await docker.getContainer(id).inspect()
+    expect(State.Running).toBe(true)
+    expect(State.Health).toBeUndefined()
   })
 
   it('keep sending output to clients that attached without input', async () => {

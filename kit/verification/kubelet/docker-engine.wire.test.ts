@@ -116,5 +116,5 @@ it.each([
     response.end(JSON.stringify({ Id: 'c1', Components: [{ Name }], Config: { Hostname: 'web' } }))
   })
   await engine.createContainer('main', { HostConfig: { NetworkMode } })
-  expect(created).toEqual({ name: 'main', Hostname, HostConfig: { NetworkMode } })
+  expect(created).toEqual({ name: 'main', Hostname, HostConfig: { NetworkMode }, Healthcheck: { Test: ['NONE'] } })
 })

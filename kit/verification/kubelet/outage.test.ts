@@ -163,14 +163,17 @@ it('a kubelet without watches restarts the container when its requests have fail
   await expectRestart()
 })
 
-it('a new pod whose request fails gets the Secret that the kubelet watches for another pod', async () => {
+it.each([
+  ['fails gets', OUTAGES.refuses, [{ word: 'old' }]],
+  ['is forbidden does not get', () => Promise.reject(new StatusError(403, 'Forbidden', 'forbidden')), []],
+])('a new pod whose request %s the Secret that the kubelet watches for another pod', async (_, outage, expected) => {
   const { cluster, failRequests, environments } = await runPod()
-  failRequests(OUTAGES.refuses)
+  failRequests(outage)
   const containers = [{ name: 'web', image: 'web', envFrom: [{ secretRef: { name: 'variable' } }] }]
   const spec = { containers, automountServiceAccountToken: false }
   await cluster.client.create<Pod>(resources.pods, { metadata: { name: 'second' }, spec })
   await cluster.run(5_000)
-  expect(environments[1]).toMatchObject({ word: 'old' })
+  expect(environments.slice(1)).toMatchObject(expected)
 })
 
 describe('while the API server works', () => {

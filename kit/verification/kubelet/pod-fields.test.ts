@@ -6,11 +6,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
 import { lowestOomScoreAdj, oomScoreAdj, verifyRunAsNonRoot } from '#kubelet/given/containers/container-security.ts'
-import { containerEnvironment, type EnvironmentSources } from '#kubelet/given/containers/environment.ts'
+import { containerEnvironment, type EnvironmentSources, expand } from '#kubelet/given/containers/environment.ts'
 import { resourceField } from '#kubelet/given/containers/resource-field.ts'
 import { oversizedDir } from '#kubelet/given/volumes/empty-dir.ts'
 import { hostsFile, resolvConf, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import { checkedHostPath, containerMounts } from '#kubelet/given/volumes/volumes.ts'
+import { podReady } from '#kubelet/status/conditions.ts'
+import { qosClass } from '#kubelet/status/qos.ts'
 
 const podWith = (spec: Partial<PodSpec>): Stored<Pod> => ({
   metadata: { name: 'web', namespace: 'default', uid: 'u', resourceVersion: '1', creationTimestamp: '' },
@@ -218,5 +220,34 @@ describe('an empty directory with a size limit', () => {
     await writeFile(join(directory, 'b'), randomBytes(600_000))
     expect(await verdict()).toBe('Usage of EmptyDir volume "cache" exceeds the limit "1Mi". ')
     await rm(directory, { recursive: true })
+  })
+})
+
+it('the search domain "." of a host does not reach its pods', () => {
+  expect(searchDomainsOf('search .')).toEqual([])
+  expect(searchDomainsOf('search . lan.example.')).toEqual(['lan.example'])
+})
+
+it('a reference to a variable is not expanded inside another one', () => {
+  expect(expand('$(cat $(FILE)) $(FILE)', { FILE: 'a' })).toBe('$(cat $(FILE)) a')
+})
+
+// Step 5.6 cannot demand these, because finished work from earlier releases has other answers.
+describe('the status from our solution', () => {
+  it('is Burstable with a limit and a request of zero', () => {
+    const resources = { limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '0', memory: '1Gi' } }
+    expect(qosClass(podWith({ containers: [{ name: 'main', resources }] }))).toBe('Burstable')
+  })
+
+  it('tells a readiness gate that is False from one that is missing', () => {
+    const readinessGates = ['open', 'closed', 'missing'].map((conditionType) => ({ conditionType }))
+    const conditions = [
+      { type: 'open', status: 'True' },
+      { type: 'closed', status: 'False' },
+    ]
+    expect(podReady({ ...podWith({ readinessGates }), status: { conditions } }, { status: 'True' }).message).toBe(
+      'the status of pod readiness gate "closed" is not "True", but False, ' +
+        'corresponding condition of pod readiness gate "missing" does not exist.',
+    )
   })
 })

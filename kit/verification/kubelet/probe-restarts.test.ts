@@ -5,8 +5,10 @@
 import { expect, it } from 'vitest'
 import type { Container, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { ContainerStatus } from '#kit/contracts/cri.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
+import { backoffStartMs } from '#kubelet/given/sync/start-containers.ts'
 import { MemoryApiServer } from '#simulation/judge/memory-api-server.ts'
 import { inSimulatedTime } from '#simulation/judge/test-world.ts'
 import { hostWithoutDisk } from '#simulation/machine.ts'
@@ -83,4 +85,17 @@ it.each([
 ])('$what', async ({ probes, upstream, legacy }) => {
   expect(await secondsBetweenStarts(probes, upstream.length, false)).toEqual(upstream)
   expect(await secondsBetweenStarts(probes, legacy.length, true), 'in incidents').toEqual(legacy)
+})
+
+it('a container that is killed after an hour is judged by that run, which resets its delay', () => {
+  const attempt = (startedAtMs: number, finishedAtMs: number) =>
+    ({
+      metadata: { name: 'main' },
+      state: 'CONTAINER_EXITED',
+      annotations: {},
+      startedAtMs,
+      finishedAtMs,
+    }) as ContainerStatus
+  const containers = [attempt(2_000, 3_600_000), attempt(1_000, 2_000)]
+  expect(backoffStartMs(IGNORES_SIGTERM, { sandboxes: [], containers }, true)).toBe(3_600_000)
 })

@@ -88,3 +88,10 @@ it('the kubelet of incidents does not probe a deleted pod, so saved moves replay
   expect(endpoint()?.serving).toBe(true)
   expect(await failures()).toEqual(new Set())
 })
+
+it('the kubelet of incidents leaves a container ready while it is stopped for a restart', async () => {
+  const { cluster, reply, endpoint } = await runServer({ isLegacy: true, readinessThreshold: 6 })
+  reply.status = 503
+  await cluster.run(10_000)
+  expect(endpoint()?.ready).toBe(true)
+})

@@ -1,4 +1,5 @@
 /** The volumes of pods: their content, and their atomic updates. */
+import { readdirSync } from 'node:fs'
 import { chmod, mkdtemp, readdir, readFile, readlink, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -103,6 +104,14 @@ describe('the volumes of a pod', () => {
       },
     })
     expect(await contents(directory)).toEqual({ 'ca.crt': 'PEM', namespace: 'shop', token: 'web api 3607' })
+  })
+
+  it('are all finished before the failure of one is reported', async () => {
+    const pod = podWith({ name: 'claim', persistentVolumeClaim: { claimName: 'lost' } })
+    pod.spec!.volumes!.push({ name: 'login', secret: { secretName: 'login' } })
+    const failing = { ...sources, persistentVolume: () => Promise.reject(new Error('lost')) }
+    await expect(prepareVolumes(pod, root, failing)).rejects.toThrow('failed for volume "claim"')
+    expect(readdirSync(root, { recursive: true })).toContainEqual(expect.stringMatching(/login.password$/))
   })
 
   it('contain text, binary data, and fields of the pod', async () => {

@@ -548,8 +548,7 @@ describe('The QoS class', () => {
       expect(qos({ limits: limits('1', '1Gi'), requests: { cpu: '1' } }, { limits: limits('2', '1Mi') })).toBe(
         'Guaranteed',
       )
-      noteRule('Zero counts as missing, and only cpu and memory count.')
-      expect(qos({ limits: limits('1', '1Gi'), requests: limits('0', '1Gi') })).toBe('Guaranteed')
+      noteRule('A limit of zero counts as missing, and only cpu and memory count.')
       expect(qos({ limits: limits('0', '1Gi') })).toBe('Burstable')
       expect(qos({ limits: limits('1', '1Gi'), requests: { 'ephemeral-storage': '1Gi' } })).toBe('Guaranteed')
       noteRule('Init containers count like all others.')
@@ -573,7 +572,7 @@ describe('The QoS class', () => {
     'is BestEffort without any request or limit',
     {
       scenario: 'The containers of a pod have these requests and limits.',
-      rule: 'BestEffort means that no container has a request or a limit, and no init container. Zero counts as missing, and only cpu and memory count.',
+      rule: 'BestEffort means that no container has a request or a limit, and no init container. Only amounts above zero count, and only those of cpu and memory.',
       source: QOS,
     },
     () => {

@@ -53,9 +53,12 @@ export async function containerEnvironment(
   return environment
 }
 
-/** `$(NAME)` becomes NAME's value; unknown names stay as they are; `$$` is one dollar. */
+/**
+ * `$(NAME)` becomes NAME's value; unknown names stay as they are; `$$` is one dollar. References do not nest: a name
+ * is everything up to the first `)`.
+ */
 export function expand(text: string, environment: Readonly<Record<string, string>>): string {
-  return text.replace(/\$(?:\$|\(([^()]*)\))/g, (match, name?: string) => {
+  return text.replace(/\$(?:\$|\(([^)]*)\))/g, (match, name?: string) => {
     if (name === undefined) return '$'
     return environment[name] ?? match
   })

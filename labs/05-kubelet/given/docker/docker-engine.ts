@@ -143,7 +143,8 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
     async createContainer(name, body) {
       talksToPodman ??= await call(() => isPodman(docker))
       const options = talksToPodman ? await withSharedHostname(docker, body) : body
-      return (await call(() => docker.createContainer({ ...options, name }))).id
+      // Kubernetes has probes instead, and never runs the HEALTHCHECK of an image.
+      return (await call(() => docker.createContainer({ ...options, name, Healthcheck: { Test: ['NONE'] } }))).id
     },
     startContainer: (id) => tolerate([304], () => docker.getContainer(id).start()),
     stopContainer: (id, timeoutSeconds) =>

@@ -133,7 +133,11 @@ function secondAddresses({ allAddresses, hostIp }: SyncParts, podIp: string | un
  * Upstream decides with the status from before the sync, in which a container that it has just killed still runs. So
  * it counts from the end of the previous attempt, and the first two restarts after failed probes are immediate.
  */
-function backoffStartMs(container: Container, status: RuntimePodStatus, isJustKilled: boolean): number | undefined {
+export function backoffStartMs(
+  container: Container,
+  status: RuntimePodStatus,
+  isJustKilled: boolean,
+): number | undefined {
   const [latest, previous] = attemptsOf(status, container.name)
   // A container that was killed because its spec has changed did not fail, so the new one need not wait.
   if (latest?.state !== 'CONTAINER_EXITED' || definitionChanged(container, latest.annotations)) return undefined

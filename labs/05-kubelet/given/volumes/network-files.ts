@@ -27,7 +27,8 @@ export interface ClusterDns {
 export function searchDomainsOf(text: string): string[] {
   const lines = text.split('\n').map((line) => line.trim().split(/\s+/))
   const [, ...domains] = lines.findLast(([word]) => word === 'search') ?? []
-  return domains.map((domain) => domain.replace(/(?<=.)\.$/, ''))
+  // systemd-resolved writes "search ." if there is no domain. In a pod, that dot breaks the lookups of musl.
+  return domains.filter((domain) => domain !== '.').map((domain) => domain.replace(/\.$/, ''))
 }
 
 export interface NetworkFacts {

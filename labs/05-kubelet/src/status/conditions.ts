@@ -62,16 +62,13 @@ export function containersReady(phase: PodPhase, containers: readonly ContainerS
 /** The condition `Ready`: true if `ContainersReady` is, and all conditions that the spec's readiness gates name. */
 export function podReady(pod: Pod, containers: Verdict): Verdict {
   if (containers.status !== 'True') return containers
-  const isTrue = (type: string) =>
-    pod.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True')
-  const closed = (pod.spec?.readinessGates ?? [])
-    .map(({ conditionType }) => conditionType)
-    .filter((gate) => !isTrue(gate))
-  if (closed.length === 0) return { status: 'True' }
-  const message = closed
-    .map((gate) => `corresponding condition of pod readiness gate "${gate}" does not exist.`)
-    .join(', ')
-  return { status: 'False', reason: 'ReadinessGatesNotReady', message }
+  const problems = (pod.spec?.readinessGates ?? []).flatMap(({ conditionType: gate }) => {
+    const status = pod.status?.conditions?.find(({ type }) => type === gate)?.status
+    if (status === undefined) return `corresponding condition of pod readiness gate "${gate}" does not exist.`
+    return status === 'True' ? [] : `the status of pod readiness gate "${gate}" is not "True", but ${status}`
+  })
+  if (problems.length === 0) return { status: 'True' }
+  return { status: 'False', reason: 'ReadinessGatesNotReady', message: problems.join(', ') }
 }
 
 /**

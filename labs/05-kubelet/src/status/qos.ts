@@ -15,13 +15,13 @@ const RESOURCES = ['cpu', 'memory'] as const
 /**
  * The pod's QoS class. Init containers count like all others, and only `cpu` and `memory` count.
  *
- * - `BestEffort`: no container has a request or a limit.
- * - `Guaranteed`: every container has a limit for both, and its requests equal its limits. A missing request equals the
- *   limit.
+ * - `BestEffort`: no container has a request or a limit above zero.
+ * - `Guaranteed`: every container has a limit above zero for both, and its requests equal its limits. A missing request
+ *   equals the limit, but a request of zero does not.
  * - `Burstable`: all other pods.
  *
- * `amount` below gives equal texts for equal amounts ("1" and "1000m"), and undefined for zero, which counts as
- * missing.
+ * `amount` below gives equal texts for equal amounts ("1" and "1000m"). It gives undefined both for a missing amount and
+ * for zero.
  *
  * @lab 5.6 Find the QoS class
  */
