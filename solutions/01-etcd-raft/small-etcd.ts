@@ -168,8 +168,8 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
  * Drives Raft. It gives Raft each message that arrives, and calls `doWork` for one
  * `Ready` at a time.
  *
- * All code that waits uses the `sleep` that it returns. `wakeAll` lets each sleeper
- * check its condition again. Call it whenever you have given Raft something.
+ * Returns `sleep`, for code that waits for a condition, and `wakeAll`, which makes
+ * that code check again. Call `wakeAll` whenever you have given Raft something.
  */
 function runRaft(
   raft: SmallRaft,

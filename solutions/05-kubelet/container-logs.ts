@@ -93,7 +93,7 @@ export function attemptForLogs(
     if (newest) return { ok: true, value: newest }
     return { ok: false, message: `${subject} is waiting to start: ${waitingReason ?? 'ContainerCreating'}` }
   }
-  // A container that waits for its restart is already at its next attempt, which the runtime does not have yet.
+  // While a container waits for its restart, "previous" means the attempt that has just ended, which is the newest.
   const ended = newest?.state === 'CONTAINER_EXITED' && waitingReason !== undefined ? newest : beforeThat
   if (ended) return { ok: true, value: ended }
   return { ok: false, message: `previous terminated ${subject} not found` }

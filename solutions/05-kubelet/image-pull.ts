@@ -60,7 +60,7 @@ export function decideImage(
   failure: PullFailure | undefined,
   nowMs: number,
 ): ImageDecision {
-  // The pause protects the registry, so it matters only after we know that a pull is needed.
+  // The cases without a pull come first. They do not ask the registry, so the pause after a failed pull does not apply.
   if (isPresent && policy !== 'Always') return { action: 'use' }
   if (policy === 'Never') {
     const message = `Container image "${name}" is not present with pull policy of Never`

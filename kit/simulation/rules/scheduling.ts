@@ -87,7 +87,11 @@ export const podAffinity: WriteRule<Pod> = {
   },
 }
 
-/** @param isAssumed the earlier bindings that the scheduler has in its cache before its informer shows them */
+/**
+ * Judges a binding by the states of the cluster that the scheduler can have seen when it chose the node.
+ *
+ * @param isAssumed whether the scheduler must know this earlier binding from its own cache, even if its informer lags
+ */
 function judgeBinding(
   write: WriteOf<Pod>,
   evidence: Evidence,

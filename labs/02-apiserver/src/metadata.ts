@@ -37,7 +37,7 @@ export function generatedName(prefix: string, suffix: string): string {
   return prefix.slice(0, MAX_GENERATED_PREFIX) + suffix
 }
 
-/** The part of a kind's row that these functions need. */
+/** What these functions need to know about a kind, such as Pod. */
 export type KindTraits = Pick<KindRow, 'resource' | 'hasGeneration' | 'allowUnconditionalUpdate'>
 
 /**

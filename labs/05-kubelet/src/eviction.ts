@@ -51,11 +51,11 @@ export function hasPressure(lastBelowMs: number | undefined, nowMs: number): boo
 }
 
 /**
- * The pods that may be evicted, in their order. The kubelet ends one after the other, until enough is available. The
- * node has made two promises:
+ * The pods that may be evicted, with the first victim first. The kubelet ends one after the other, until enough of the
+ * resource is available. The order must keep two promises:
  *
  * - A pod may always use what it has requested. The node breaks this promise only when nobody else is left to evict.
- * - A pod outlasts those with a lower priority, as far as the first promise allows.
+ * - A pod with a lower priority is evicted before one with a higher priority, unless that breaks the first promise.
  *
  * If these promises leave a choice, the pod that exceeds its request by more bytes is evicted first.
  *

@@ -31,8 +31,10 @@ export function whatCanDiffer(fragments: Fragments<Fragment>): { present: Rules;
 const isShared = (chain: string) => !isServiceChain(chain)
 
 /**
- * The texts for `iptables-restore --noflush` that turn `present` into `wanted`, in their order. Usually it is one. Many new chains come
- * before everything else, first without their rules: no packet reaches them yet, so they need not be part of one transaction.
+ * The inputs for `iptables-restore --noflush` that turn `present` into `wanted`, in the order in which to apply them.
+ *
+ * Usually, one input is enough. If there are many new chains, earlier inputs create them in groups, and then fill them.
+ * That is safe without a transaction, because no packet reaches these chains before the last input links to them.
  */
 export function textsBetween(present: Rules, wanted: Rules): string[] {
   const isNew = (chain: string) => !(chain in present.nat) && !BUILT_IN_CHAINS.includes(chain)

@@ -135,10 +135,12 @@ export function bindingHolds(binding: TokenBinding, found: FoundObjects, nowSeco
 const EXTRA = 'authentication.kubernetes.io/'
 
 /**
- * The user of a token is its service account: the name is the subject, the `uid` that of the service account, and the
- * groups are `system:serviceaccounts` and `system:serviceaccounts:NAMESPACE`. `extra` says more about the token: its
- * `credential-id` is "JTI=" and the ID, and a pod or node has a name and a uid there, such as `pod-name`. Every key
- * begins with `EXTRA`, and every value is a list.
+ * The user of a token is its service account.
+ *
+ * - The user's name is the token's subject, and its `uid` is that of the service account.
+ * - Its groups are `system:serviceaccounts` and `system:serviceaccounts:NAMESPACE`.
+ * - `extra` describes the token. Every key begins with `EXTRA`, and every value is a list. The key `credential-id` has
+ *   "JTI=" and the token's ID. If the token names a pod, `pod-name` and `pod-uid` identify it, and likewise for a node.
  *
  * @written 2.13 Find the user of a token
  */

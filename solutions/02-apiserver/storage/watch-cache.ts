@@ -101,8 +101,8 @@ export class WatchCache {
     this.#revision = Math.max(this.#revision, revision)
 
     if (this.#history.length <= this.#capacity) return
-    // A position cannot point between two changes of one revision. So if one of them does not fit, all of them are
-    // dropped.
+    // A watcher continues after a whole revision, never in the middle of one. So when the history drops a change, it
+    // also drops the other changes of that revision.
     const forgotten = this.#history[this.#history.length - this.#capacity - 1]!
     this.#historyStart = forgotten.revision
     this.#history.splice(0, firstAfter(this.#history, forgotten.revision))

@@ -46,11 +46,11 @@ export function isOurs({ key, effect }: Taint): boolean {
  *
  * - While a problem lasts, no new pods come to the node. When the problem is over, the taints for that problem are
  *   removed.
- * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but only from the second check of that problem on. They
- *   are two problems: if one replaces the other, the new one is at its first check.
+ * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but not until a second check finds the same problem.
+ *   If one of these two problems replaces the other, the count of checks begins again.
  * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.
- * - Each new taint has a `timeAdded` of now (`toTime`). Tolerations count from it, so a check must not give a pod more
- *   time.
+ * - Each new taint has a `timeAdded` of now (`toTime`). A pod's `tolerationSeconds` count from that time, and a later
+ *   check must not restart that countdown.
  * - Taints that are not ours (`isOurs`) stay. Taints keep their order, and new ones come last.
  *
  * Example: a node becomes unreachable. Three checks return `[NoSchedule]`, `[NoSchedule, NoExecute]` and undefined.

@@ -19,9 +19,9 @@ export interface FinishedPods {
 }
 
 /**
- * The finished pods for the Job's next status. Each pod that has finished counts exactly once: in a number or in a
- * list, never in both. That must hold in every later call, too. A Job may have 100,000 pods, so a uid leaves its list
- * in the first call in which that is safe.
+ * Counts the finished pods for the Job's next status. Each finished pod must count exactly once, in this call and in
+ * every later one: either its uid is in a list of `uncounted`, or it is part of the number `succeeded` or `failed`.
+ * A Job may have 100,000 pods, so keep the lists short: move a pod from its list to the number as soon as that is safe.
  *
  * The caller writes your result into the status. Afterwards it removes the finalizer from the pods in your lists, with
  * one write for each pod. Expect all of this:

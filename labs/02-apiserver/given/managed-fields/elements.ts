@@ -1,5 +1,6 @@
 /**
- * Converts values to elements of paths. They identify an item of a list, also after a change.
+ * Managed fields name each field by a path, and this file makes the elements of such a path. An element names an item
+ * of a list by its keys or its value, and not by its index, so the path stays right when the list changes.
  *
  * Source: structured-merge-diff `typed/helpers.go` (listItemToPathElement), `fieldpath/serialize-pe.go`.
  */
