@@ -83,6 +83,10 @@ const MOVED: Readonly<Record<string, string>> = {
   'read-epilogue.html#how-a-rolling-update-works': 'read-releases.html#how-a-rolling-update-works',
   'read-epilogue.html#why-a-rolling-update-can-lose-requests':
     'read-releases.html#why-a-rolling-update-can-lose-requests',
+  'read-releases.html#one-manifest-for-all-three-releases':
+    'read-releases.html#one-manifest-for-a-good-and-a-bad-version',
+  'read-all.html#read-releases-one-manifest-for-all-three-releases':
+    'read-all.html#read-releases-one-manifest-for-a-good-and-a-bad-version',
   'security.html#the-finale': 'security.html#the-dashboard-and-the-relay',
   'publishing.html#watching-five-newcomers': 'publishing.html#usage-data',
   'simulation.html#the-judge': 'labs.html#small-components',

@@ -20,9 +20,9 @@ describe.each(Object.entries(STORIES))('the chapter on %s', (id, story) => {
   const recording = recordingOf(id)
   const settings = settingsOf(story.switches)
 
-  it(`has a run for each of at most 24 settings (if not: npm run stubs -- --record ${id})`, () => {
+  it(`has a run for each of at most 27 settings (if not: npm run stubs -- --record ${id})`, () => {
     expect(outlineOf(recording)).toEqual(outlineOf(story))
-    expect(settings.length).toBeLessThanOrEqual(24)
+    expect(settings.length).toBeLessThanOrEqual(27)
     expect(Object.keys(recording.runs)).toHaveLength(settings.length * story.situations.length)
   })
 

@@ -12,6 +12,13 @@ export const PRE_STOP = `lifecycle:
   # and the shutdown must fit into the grace period (default: 30 s).
   preStop:
     sleep: { seconds: 5 }`
+export const READINESS = `# Use your own path and port. The page must not ask the database.
+${probe('readiness')}
+  timeoutSeconds: 3`
+export const TRIAL_PERIOD = '# A release waits this long for each new pod, to catch early crashes.'
+export const PREFERRED_SPREAD = `# Only a preference, so it blocks no drain or release. If the pods end
+# up on one node, "kubectl rollout restart" spreads them again.
+${spread('ScheduleAnyway')}`
 
 /** The YAML that a story adds at three levels of the Deployment. */
 interface Additions {
@@ -52,6 +59,39 @@ spec:
 
 export function probe(kind: 'startup' | 'readiness' | 'liveness', path = '/alive'): string {
   return `${kind}Probe:\n  httpGet:\n    path: ${path}\n    port: 8080\n  periodSeconds: 5`
+}
+
+export function resources(cpu: string): string {
+  return `# Measure what your own program needs.
+resources:
+  requests: { cpu: ${cpu}, memory: 128Mi }
+  limits: { memory: 128Mi }`
+}
+
+export function spread(whenUnsatisfiable: 'ScheduleAnyway' | 'DoNotSchedule'): string {
+  return `# This replaces the default spreading. If you have several zones,
+# repeat the entry with the key topology.kubernetes.io/zone.
+topologySpreadConstraints:
+- maxSkew: 1
+  topologyKey: kubernetes.io/hostname
+  whenUnsatisfiable: ${whenUnsatisfiable}
+  labelSelector:
+    matchLabels: { app: shop }
+  matchLabelKeys: [pod-template-hash]`
+}
+
+export function budget(limit: string): string {
+  return `---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: shop }
+spec:
+  # A drain waits for replacements, so other nodes need room for them.
+  # No budget keeps a single replica available.
+  ${limit}
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: { app: shop }`
 }
 
 /** The server answers `/alive` by itself. It exits at once on SIGTERM, unless it hangs. */

@@ -48,10 +48,10 @@ export class Stage {
     return Math.floor((this.cluster.elapsedMs - this.#beginMs) / 1000)
   }
 
-  /** Starts the cluster, and applies the manifest. @param preparation commands to type before that */
-  async open(options: ClusterOptions, preparation?: string): Promise<void> {
+  /** Starts the cluster, and applies the manifest. @param prepare runs between the two */
+  async open(options: ClusterOptions, prepare?: () => Promise<void>): Promise<void> {
     this.cluster = await createCluster({ seed: this.#seed, leaderElection: false, ...options })
-    if (preparation) await this.type(preparation)
+    if (prepare) await prepare()
     await applyManifest(this.cluster, manifestWith(this.#story, this.#setting))
   }
 

@@ -1,9 +1,23 @@
 /** The runs of `labs/running/drains.md`. The chapter tells its reader the numbers that are assumed here. */
+import { applyManifest } from '#simulation/apply-manifest.ts'
 import { shopImage } from '../../../examples/shop/releases.ts'
 import { fromEvent, fromPod } from '../decisions.ts'
-import { describeLoss, PRE_STOP, podCount, probe, REQUESTS, shopManifest, shopProgram } from '../shop.ts'
+import {
+  budget,
+  describeLoss,
+  PRE_STOP,
+  PREFERRED_SPREAD,
+  podCount,
+  READINESS,
+  REQUESTS,
+  resources,
+  shopManifest,
+  shopProgram,
+  spread,
+  TRIAL_PERIOD,
+} from '../shop.ts'
 import type { Stage } from '../stage.ts'
-import type { Story } from '../story.ts'
+import { type Story, verdictOf } from '../story.ts'
 
 const START_SECONDS = 40
 const UPGRADE_SECONDS = 10
@@ -11,24 +25,33 @@ const REQUESTS_PER_SECOND = 4
 const TROUBLE_AT = 15
 const REFUSAL = /error when evicting pods\/"(.+?)"/
 
-const SPREAD = `topologySpreadConstraints:
-- maxSkew: 1
-  topologyKey: kubernetes.io/hostname
-  whenUnsatisfiable: DoNotSchedule
-  labelSelector:
-    matchLabels: { app: shop }`
+const REQUIRED_SPREAD = `# A pod stays Pending rather than break this rule. With more than two
+# replicas, a drain needs at least three worker nodes with room.
+${spread('DoNotSchedule')}
+  nodeTaintsPolicy: Honor
+  minDomains: 2`
 
 const DEPLOYMENT = shopManifest({
-  deployment: ['replicas: {{replicas}}'],
+  deployment: [
+    '# Run at least two, and one more than your customers need.',
+    'replicas: {{replicas}}',
+    TRIAL_PERIOD,
+    'minReadySeconds: 30',
+  ],
   pod: ['{{spreading}}'],
-  container: [probe('readiness'), PRE_STOP],
+  container: [resources('100m'), READINESS, PRE_STOP],
 })
 
 export const drains: Story = {
   manifest: `${DEPLOYMENT}\n{{budget}}`,
   switches: [
     { name: 'replicas', label: 'replicas', values: ['1', '2', '3'] },
-    { name: 'spreading', label: 'spreading', values: ['default', 'required'], lines: { required: SPREAD } },
+    {
+      name: 'spreading',
+      label: 'spreading',
+      values: ['default', 'preferred', 'required'],
+      lines: { preferred: PREFERRED_SPREAD, required: REQUIRED_SPREAD },
+    },
     {
       name: 'budget',
       label: 'budget',
@@ -45,7 +68,6 @@ export const drains: Story = {
       'API server',
       () => 'allows the eviction',
     ),
-    fromEvent(/^FailedScheduling: .*topology spread/, 'scheduler', 'finds no node that keeps the pods spread'),
     fromEvent(/^NodeNotReady: Node is not ready/, 'node controller', 'marks the pod not ready: its node is silent'),
     fromEvent(/^TaintManagerEviction: Marking/, 'taint eviction controller', 'deletes the pod, so it gets replaced'),
   ],
@@ -61,7 +83,10 @@ export const drains: Story = {
           ? `The drain of ${stuckNode} is still waiting.`
           : `The upgrade took ${stage.now - TROUBLE_AT} s.`
         const totals = await stage.finish()
-        return { meetsGoal: !stuckNode && totals.bad === 0, outcome: `${progress} ${describeLoss(totals)}` }
+        return verdictOf(
+          { text: describeLoss(totals), isGood: totals.bad === 0 },
+          { text: progress, isGood: !stuckNode },
+        )
       },
     },
     {
@@ -74,28 +99,37 @@ export const drains: Story = {
         await stage.cluster.play({ type: 'power-off', node: 'node-1' })
         const totals = await stage.finish()
         const fewest = Math.min(...totals.serving)
-        const rest = fewest > 0 ? ` It stayed open with ${podCount(fewest)}.` : ''
-        return { meetsGoal: fewest > 0, outcome: describeLoss(totals) + rest }
+        const state =
+          fewest > 0
+            ? `The shop stayed open with ${podCount(fewest)}.`
+            : `The shop was closed for ${totals.closedSeconds} s.`
+        return verdictOf(
+          { text: state, isGood: fewest > 0 },
+          { text: `It lost ${totals.bad.toLocaleString('en')} requests.` },
+        )
       },
     },
   ],
 }
 
-function budget(limit: string): string {
-  return `---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata: { name: shop }
+/** A pod that reserves three quarters of a node. */
+function otherProgram(node: string): string {
+  return `apiVersion: v1
+kind: Pod
+metadata: { name: other-${node}, labels: { app: other } }
 spec:
-  ${limit}
-  selector:
-    matchLabels: { app: shop }`
+  nodeName: ${node}
+  containers:
+  - { name: other, image: other, resources: { requests: { cpu: 3, memory: 6Gi } } }`
 }
 
-/** The shop is installed while only node-1 accepts pods. */
+/** The shop is installed while node-2 and node-3 are busy. Within one zone, that outweighs the default spreading. */
 async function openShop(stage: Stage): Promise<void> {
-  await stage.open({ images: { [shopImage(1)]: shopProgram(stage, START_SECONDS) } }, 'kubectl cordon node-2 node-3')
-  await stage.type('sleep 5; kubectl uncordon node-2 node-3')
+  await stage.open({ images: { [shopImage(1)]: shopProgram(stage, START_SECONDS) } }, async () => {
+    await stage.type('kubectl label nodes node-1 node-2 node-3 topology.kubernetes.io/zone=a --overwrite')
+    for (const node of ['node-2', 'node-3']) await applyManifest(stage.cluster, otherProgram(node))
+  })
+  await stage.type('sleep 5; kubectl delete pods -l app=other')
   await stage.begin(70)
   stage.sendCustomers(REQUESTS_PER_SECOND)
   await stage.runTo(TROUBLE_AT)
@@ -108,11 +142,11 @@ async function upgradeNodes(stage: Stage): Promise<string | undefined> {
     const pod = REFUSAL.exec(output)?.[1]
     if (pod) stage.noteDecision({ component: 'API server', text: 'refuses the eviction because of the budget', pod })
   }
-  for (const { name } of stage.cluster.nodes) {
+  for (const [index, { name }] of stage.cluster.nodes.entries()) {
     const from = stage.now
     const isDrained = await stage.type(`kubectl drain ${name}`, noteRefusal)
     if (isDrained) await stage.type(`sleep ${UPGRADE_SECONDS}; kubectl uncordon ${name}`)
-    stage.notePeriod(name, from)
+    stage.notePeriod(`drain ${index + 1}`, from)
     if (!isDrained) return name
   }
   return undefined

@@ -5,22 +5,48 @@ import type { Pod } from '#kit/api/objects.ts'
 import { shopImage } from '../../../examples/shop/releases.ts'
 import { becomesReady, fromEvent, fromPod, lastExitCode } from '../decisions.ts'
 import { livePods } from '../pod-rows.ts'
-import { describeLoss, PRE_STOP, podCount, probe, REQUESTS, shopManifest, shopProgram } from '../shop.ts'
+import {
+  budget,
+  describeLoss,
+  PRE_STOP,
+  PREFERRED_SPREAD,
+  podCount,
+  READINESS,
+  REQUESTS,
+  resources,
+  shopManifest,
+  shopProgram,
+  TRIAL_PERIOD,
+} from '../shop.ts'
 import type { Stage } from '../stage.ts'
-import type { Story } from '../story.ts'
+import { type Story, verdictOf } from '../story.ts'
 
 const START_SECONDS = 8
 const REQUESTS_PER_SECOND = 10
 const PROXY_LAG_MS = 2_000
 const CRASH_AFTER_SECONDS = 25
 const RELEASE_AT = 5
-const MIN_OLD_PODS = 2
+const REPLICAS = 3
+
+const DEPLOYMENT = shopManifest({
+  deployment: [`replicas: ${REPLICAS}`, TRIAL_PERIOD, 'minReadySeconds: {{minReadySeconds}}', '{{strategy}}'],
+  pod: [PREFERRED_SPREAD],
+  container: [resources('600m'), '{{readiness}}', '{{preStop}}'],
+})
+
+const ADD_FIRST = `# The strategy is the default, a rolling update. It needs room for extra
+# pods, and both versions must be able to run at the same time. With four
+# or more replicas, up to a quarter of them may be missing meanwhile.`
+
+const REMOVE_FIRST = `# Only for a cluster without room for an extra pod. With one replica,
+# every release is an outage.
+strategy:
+  rollingUpdate:
+    maxSurge: 0
+    maxUnavailable: 1`
 
 export const releases: Story = {
-  manifest: shopManifest({
-    deployment: ['replicas: 3', 'minReadySeconds: {{minReadySeconds}}', '{{strategy}}'],
-    container: ['resources:\n  requests: { cpu: 600m }', '{{readiness}}', '{{preStop}}'],
-  }),
+  manifest: `${DEPLOYMENT}\n${budget('maxUnavailable: 1')}`,
   switches: [
     { name: 'minReadySeconds', label: 'minReadySeconds', values: ['0', '30'] },
     {
@@ -28,17 +54,15 @@ export const releases: Story = {
       label: 'strategy',
       values: ['add-first', 'remove-first', 'Recreate'],
       lines: {
-        'add-first': 'strategy:\n  rollingUpdate:\n    maxSurge: 1\n    maxUnavailable: 0',
-        'remove-first': 'strategy:\n  rollingUpdate:\n    maxSurge: 0\n    maxUnavailable: 1',
-        Recreate: 'strategy:\n  type: Recreate',
+        'add-first': ADD_FIRST,
+        'remove-first': REMOVE_FIRST,
+        Recreate: '# Every release is an outage.\nstrategy:\n  type: Recreate',
       },
     },
-    { name: 'readiness', label: 'readiness', values: ['none', '/alive'], lines: { '/alive': probe('readiness') } },
+    { name: 'readiness', label: 'readiness', values: ['none', '/alive'], lines: { '/alive': READINESS } },
     { name: 'preStop', label: 'preStop', values: ['none', 'sleep'], lines: { sleep: PRE_STOP } },
   ],
-  goal:
-    'Release a good version without losing a request, also on a full cluster. ' +
-    'If the new version crashes, keep at least two pods of the old one.',
+  goal: 'Release a good version without losing a request. If the new version crashes, keep all three old pods.',
   counted: REQUESTS,
   labelOf: (pod) => (isOld(pod) ? 'version 1' : 'version 2'),
   decisions: [
@@ -77,16 +101,18 @@ export const releases: Story = {
         })
         const totals = await stage.finish()
         const left = livePods(stage.cluster).filter(isOld).length
-        return {
-          meetsGoal: left >= MIN_OLD_PODS,
-          outcome: `The release left ${podCount(left)} of version 1. ${describeLoss(totals)}`,
-        }
+        const share = left === REPLICAS ? 'all ' : left > 0 ? 'only ' : ''
+        return verdictOf(
+          { text: `The release left ${share}${podCount(left)} of version 1.`, isGood: left === REPLICAS },
+          { text: describeLoss(totals) },
+        )
       },
     },
     {
       name: 'full',
       title: 'You release on a cluster that has no room for a fourth pod',
       seconds: 180,
+      isException: true,
       async play(stage) {
         await beginRelease(stage, { cpusOfNode: 1 })
         return judgeGoodVersion(stage)
@@ -130,7 +156,11 @@ function noteRemovalsFromRules(stage: Stage): void {
     const rules = Object.values(node.iptables.rules.nat).flat()
     for (const { metadata, status } of oldPods) {
       if (rules.some((rule) => rule.includes(`${status!.podIP}:`))) continue
-      stage.noteDecision({ component: 'kube-proxy', text: 'of each node stops sending to the pod', pod: metadata.name })
+      stage.noteDecision({
+        component: 'kube-proxy',
+        text: 'of each node removes the pod from its rules',
+        pod: metadata.name,
+      })
     }
   })
 }
@@ -142,5 +172,5 @@ async function judgeGoodVersion(stage: Stage): Promise<Verdict> {
   const fewest = Math.min(...totals.serving)
   const capacity = fewest > 0 ? `, and at least ${podCount(fewest)} always served` : ''
   const progress = hasEnded ? `The release took ${seconds} s${capacity}.` : 'The release is stuck.'
-  return { meetsGoal: hasEnded && totals.bad === 0, outcome: `${progress} ${describeLoss(totals)}` }
+  return verdictOf({ text: describeLoss(totals), isGood: totals.bad === 0 }, { text: progress, isGood: hasEnded })
 }
