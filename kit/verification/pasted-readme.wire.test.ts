@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
 import { outsideOfTests } from '../workshop/gate/command-line.ts'
@@ -21,11 +20,11 @@ describeWith(['zsh'], 'an interactive zsh', () => {
     expect(paste('echo one # two\n', repositoryRoot).stdout).toBe('one # two\n')
   })
 
-  it("opens the first lesson with the README's first block", () => {
+  it("names the file to edit after the README's first block", () => {
     const root = createLearnersCopy()
     onTestFinished(() => rmSync(root, { recursive: true, force: true }))
     const [, block] = readFileSync(join(repositoryRoot, 'README.md'), 'utf8').split(/^```.*\n/m)
     const { stdout, stderr } = paste(block!, root)
-    expect(stdout, stderr).toContain(readChapters(root)[0]!.lessons[0]!.title)
+    expect(stdout, stderr).toContain('labs/03-scheduler/src/queue.ts')
   })
 })

@@ -172,11 +172,19 @@ describe('the README', () => {
     expect(readme).toBe(fillReadme(readme, readAddresses(root).site))
   })
 
+  const fenced = (language: string, number = 1) => readme.split(`\`\`\`${language}\n`)[number]!.split('```')[0]!
+
+  it('shows the beginning of a real stub', () => {
+    const stub = generateStubTree(root, '04-controllers').files.get('replicaset/reconcile.ts')
+    expect(stub).toContain(fenced('ts').split('…')[0])
+  })
+
   it('shows the obvious code of step 4.3, and lines of the report that it gets', () => {
     // figures.test.ts checks that the guide's code and its recorded run are up to date.
     const guide = 'labs/04-controllers/README.md'
-    const fenced = (language: string) => readme.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!
-    expect(readFileSync(join(root, guide), 'utf8')).toContain(`<!-- obvious: 4.3 -->\n\`\`\`ts\n${fenced('ts')}\`\`\``)
+    expect(readFileSync(join(root, guide), 'utf8')).toContain(
+      `<!-- obvious: 4.3 -->\n\`\`\`ts\n${fenced('ts', 2)}\`\`\``,
+    )
     const harm = JSON.parse(readFileSync(join(root, figuresFile(guide)), 'utf8'))['4.3 obvious']
     const report = harmLines({ harm } as StepOutcome, createPaint(false), 80)
       .join('\n')

@@ -61,7 +61,7 @@ it('ends a block after a command that runs until Ctrl-C', () => {
 
 it('has only plain words in the commands of the README, so that cmd.exe reads them in the same way', () => {
   const commands = commandsIn(readFileSync(join(root, 'README.md'), 'utf8'))
-  expect(commands).toContain('npm run lesson\n')
+  expect(commands).toContain('npm run lab 3\n')
   for (const line of commands.flatMap((each) => each.trim().split('\n')))
     expect(line).toMatch(/^(npm|kubectl) [\w ./-]+$/)
 })
