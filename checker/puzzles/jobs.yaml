@@ -12,5 +12,5 @@ found: >-
 switches:
   concurrency: "If the last Job still runs: start another, wait, or stop the old one."
   deadline: A run that is later than this many seconds is skipped.
-  retries: How often a failed pod is replaced.
+  retries: How many times a failed pod is replaced.
   replacement: Replace a pod as soon as it is told to stop, or only when it has ended.

@@ -12,5 +12,5 @@ found: >-
   protects a slow start.
 switches:
   readiness: While this check fails, the pod is not ready, and gets no customers.
-  liveness: If this check fails three times in a row, the container is restarted.
+  liveness: If this check fails six times in a row, the container is restarted.
   startup: The other two checks wait until this one has succeeded.

@@ -1,13 +1,17 @@
-/** People copy the answers of the chapters, so these must also work with other numbers of pods and nodes. */
+/** People copy the answers of the chapters, so these must also work in situations that the chapters do not show. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { isReady } from '#controllers/given/pods.ts'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { figuresIn } from '#course/switches/blocks.ts'
 import { manifestWith } from '#course/switches/manifest.ts'
 import { viewOf } from '#course/switches/view.ts'
+import { resources } from '#kit/api/resources.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { shopImage } from '../../examples/shop/releases.ts'
+import { livePods } from './pod-rows.ts'
 import { STORIES } from './record.ts'
 import { shopProgram } from './shop.ts'
 import { Stage } from './stage.ts'
@@ -26,6 +30,10 @@ function answerOf(id: string): string {
   return manifestWith(story, viewOf({ ...story, runs: {} }, words).discussed[0]!)
 }
 
+function stageOf(id: string, seconds: number, edit = (manifest: string) => manifest): Stage {
+  return new Stage({ ...STORIES[id]!, manifest: edit(answerOf(id)) }, { name: id, title: id, seconds }, {}, 1)
+}
+
 describe('outside its story', { timeout: 120_000 }, () => {
   it.each([
     { id: 'releases', change: 'release', replicas: 1, workers: 3 },
@@ -36,8 +44,7 @@ describe('outside its story', { timeout: 120_000 }, () => {
   ] as const)(
     'the answer of $id completes a $change without loss (pods: $replicas, workers: $workers)',
     async ({ id, change, replicas, workers }) => {
-      const manifest = answerOf(id).replace(/replicas: \d+/, `replicas: ${replicas}`)
-      const stage = new Stage({ ...STORIES[id]!, manifest }, { name: change, title: change, seconds: 120 }, {}, 1)
+      const stage = stageOf(id, 120, (manifest) => manifest.replace(/replicas: \d+/, `replicas: ${replicas}`))
       const program = shopProgram(stage, 8)
       await stage.open({ images: { [shopImage(1)]: program, [shopImage(2)]: program } }, async () => {
         if (workers === 2)
@@ -50,4 +57,35 @@ describe('outside its story', { timeout: 120_000 }, () => {
       expect(await stage.finish()).toMatchObject({ bad: 0, closedSeconds: 0 })
     },
   )
+
+  it.each([
+    { id: 'probes', answerMs: 2_000, staysReady: true },
+    { id: 'probes', answerMs: 4_000, staysReady: false },
+    { id: 'autoscaling', answerMs: 2_000, staysReady: true },
+  ])('the answer of $id restarts no busy pod that answers in $answerMs ms', async ({ id, answerMs, staysReady }) => {
+    const stage = stageOf(id, 60)
+    let starts = 0
+    const program: PretendImage = ({ listen }) => {
+      if (stage.now >= 0) starts++
+      listen(8080, () => ({ status: 200, body: 'ok', ms: stage.now < 0 ? 1 : answerMs }))
+    }
+    await stage.open({ images: { [shopImage(1)]: program } })
+    await stage.begin(15)
+    await stage.finish()
+
+    expect(starts).toBe(0)
+    expect(livePods(stage.cluster).some(isReady)).toBe(staysReady)
+  })
+
+  it('the answer of jobs starts the next run after one that hangs', async () => {
+    // A shorter deadline and schedule keep the test fast.
+    const stage = stageOf('jobs', 60, (manifest) =>
+      manifest.replace(/(activeDeadlineSeconds): \d+/, '$1: 20').replace('*/3', '*'),
+    )
+    await stage.open({ nodes: 1, images: { 'invoices:1': ({ onSigterm }) => onSigterm(() => {}) } })
+    await stage.begin(70)
+    await stage.finish()
+
+    expect(stage.cluster.list(resources.jobs)).toMatchObject([{ status: { failed: 1 } }, { status: { active: 1 } }])
+  })
 })

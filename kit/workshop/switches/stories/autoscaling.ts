@@ -1,5 +1,5 @@
 /** The runs of `labs/running/autoscaling.md`. The chapter tells its reader the numbers that are assumed here. */
-import { sum, type Verdict } from '#course/switches/recording.ts'
+import { sum } from '#course/switches/recording.ts'
 import { CAPACITY, SharedLoad } from '#incidents/parts/shared-load.ts'
 import type { HorizontalPodAutoscaler } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -7,9 +7,20 @@ import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import type { Write } from '#simulation/journal.ts'
 import { shopImage } from '../../../examples/shop/releases.ts'
 import type { SeenDecision } from '../decisions.ts'
-import { describeLoss, PRE_STOP, podCount, probe, REQUESTS, shopManifest, shopProgram } from '../shop.ts'
+import {
+  budget,
+  describeLoss,
+  PRE_STOP,
+  PREFERRED_SPREAD,
+  podCount,
+  READINESS,
+  REQUESTS,
+  shopManifest,
+  shopProgram,
+  TRIAL_PERIOD,
+} from '../shop.ts'
 import type { Stage, Totals } from '../stage.ts'
-import type { Story } from '../story.ts'
+import { type Fact, type Story, verdictOf } from '../story.ts'
 
 const START_SECONDS = 30
 /** A pod at its `CAPACITY` uses one CPU. */
@@ -21,12 +32,26 @@ const CHANGE_AT = 30
 const RISE_SECONDS = 300
 const MAX_IDLE_PODS = 4
 
+const RESOURCES = `# Measure what your own program needs. Request the CPU that a fully
+# busy pod uses. Every container needs a CPU request, even a sidecar.
+resources:
+  requests:
+    cpu: {{request}}
+    memory: 128Mi
+  limits: { memory: 128Mi }`
+
 const DEPLOYMENT = shopManifest({
-  container: ['resources:\n  requests:\n    cpu: {{request}}', probe('readiness'), PRE_STOP],
+  deployment: [TRIAL_PERIOD, 'minReadySeconds: 30'],
+  pod: [PREFERRED_SPREAD],
+  container: [RESOURCES, READINESS, PRE_STOP],
 })
 
 export const autoscaling: Story = {
-  manifest: `${DEPLOYMENT}
+  manifest: `# The autoscaler sets "replicas". If you have applied that field before,
+# first remove it with "kubectl apply edit-last-applied deployment/shop".
+# Otherwise, applying this file scales the shop down to one pod.
+${DEPLOYMENT}
+${budget('maxUnavailable: 1')}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -37,8 +62,11 @@ spec:
     apiVersion: apps/v1
     kind: Deployment
     name: shop
+  # These pods must carry a sudden rush alone, until new ones are ready.
   minReplicas: {{minimum}}
+  # Enough for your peak, and no more than your nodes and database can take.
   maxReplicas: 8
+  # This needs metrics-server, and helps only if CPU is what runs out.
   metrics:
   - type: Resource
     resource:
@@ -51,7 +79,7 @@ spec:
     { name: 'minimum', label: 'minReplicas', values: ['2', '4', '8'] },
     { name: 'target', label: 'averageUtilization', values: ['50', '90'] },
   ],
-  goal: 'Lose no request, and run at most four pods at the end of the evening.',
+  goal: 'Lose no request, and begin and end the day with at most four pods.',
   counted: REQUESTS,
   decisions: [rescales],
   situations: [
@@ -67,7 +95,10 @@ spec:
         await stage.begin(150)
         await stage.runTo(CHANGE_AT + RISE_SECONDS)
         stage.notePeriod('more and more customers', CHANGE_AT)
-        return judgeGrowth(stage, await stage.finish())
+        const totals = await stage.finish()
+        const pods = totals.existing[0]!
+        const waste = pods > MAX_IDLE_PODS ? [{ text: `The quiet shop already ran ${pods} pods.`, isGood: false }] : []
+        return verdictOf(...waste, ...factsOfGrowth(stage, totals))
       },
     },
     {
@@ -79,7 +110,7 @@ spec:
         await stage.begin(150)
         await stage.runTo(CHANGE_AT)
         stage.notePeriod('the newsletter goes out')
-        return judgeGrowth(stage, await stage.finish())
+        return verdictOf(...factsOfGrowth(stage, await stage.finish()))
       },
     },
     {
@@ -93,10 +124,10 @@ spec:
         stage.notePeriod('most customers leave')
         const totals = await stage.finish()
         const pods = totals.existing.at(-1)!
-        return {
-          meetsGoal: totals.bad === 0 && pods <= MAX_IDLE_PODS,
-          outcome: `${describeLoss(totals)} ${describeEnd(stage, totals)}`,
-        }
+        return verdictOf(
+          { text: describeEnd(stage, totals), isGood: pods <= MAX_IDLE_PODS },
+          { text: describeLoss(totals), isGood: totals.bad === 0 },
+        )
       },
     },
   ],
@@ -142,15 +173,16 @@ function utilizationOf({ status }: HorizontalPodAutoscaler): number | undefined 
   return status?.currentMetrics?.[0]?.resource?.current.averageUtilization
 }
 
-function judgeGrowth(stage: Stage, totals: Totals): Verdict {
+function factsOfGrowth(stage: Stage, totals: Totals): Fact[] {
   const average = (sum(totals.existing) / stage.seconds).toFixed(1)
-  return {
-    meetsGoal: totals.bad === 0,
-    outcome: `${describeLoss(totals)} You paid for ${average} pods on average. ${describeEnd(stage, totals)}`,
-  }
+  return [
+    { text: describeLoss(totals), isGood: totals.bad === 0 },
+    { text: `You paid for ${average} pods on average.` },
+    { text: describeEnd(stage, totals) },
+  ]
 }
 
 function describeEnd({ cluster }: Stage, { existing }: Totals): string {
   const percent = utilizationOf(cluster.get<HorizontalPodAutoscaler>(resources.horizontalPodAutoscalers, 'shop')!)
-  return `In the end, ${podCount(existing.at(-1)!)} used ${percent}% of their CPU request.`
+  return `In the end, ${podCount(existing.at(-1)!)} ran, at ${percent}% utilization.`
 }

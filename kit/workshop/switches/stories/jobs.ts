@@ -4,8 +4,9 @@ import { resources } from '#kit/api/resources.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { type DecisionReader, fromEvent, killsAfterGracePeriod } from '../decisions.ts'
 import { livePods } from '../pod-rows.ts'
+import { EXAMPLE_IMAGE } from '../shop.ts'
 import type { Stage } from '../stage.ts'
-import type { Story } from '../story.ts'
+import { type Story, verdictOf } from '../story.ts'
 
 const IMAGE = 'invoices:1'
 const INVOICES = 30
@@ -20,10 +21,10 @@ const OUTAGE = { from: 5, to: 60 }
 const createsJob: DecisionReader = ({ resource, verb }) =>
   resource === 'jobs' && verb === 'create' ? { component: 'CronJob controller', text: 'creates a Job' } : undefined
 
-const createsPod: DecisionReader = ({ resource, verb, name }) =>
-  resource === 'pods' && verb === 'create'
-    ? { component: 'Job controller', text: 'creates a pod', pod: name }
-    : undefined
+const isForbidden = fromEvent(/^JobAlreadyActive/, 'CronJob controller', 'creates no Job, because one is still running')
+
+/** The controller repeats this event while it waits, and the last repetition can be written after the next Job. */
+const holdsJobBack: DecisionReader = (write) => (write.verb === 'create' ? isForbidden(write) : undefined)
 
 export const jobs: Story = {
   manifest: `apiVersion: batch/v1
@@ -31,11 +32,20 @@ kind: CronJob
 metadata:
   name: invoices
 spec:
+  # A run can be repeated or skipped, so the program must be safe to repeat,
+  # and must handle all the work that is waiting.
   schedule: "*/${PERIOD_MINUTES} * * * *"
+  # In a zone with daylight saving time, avoid the hour of the clock change.
+  timeZone: Etc/UTC
+  # With Forbid, a pod on a dead node blocks all later runs until the node
+  # returns or is removed. Alert on the age of status.lastSuccessfulTime.
   concurrencyPolicy: {{concurrency}}
   {{deadline}}
   jobTemplate:
     spec:
+      # This ends a run that hangs. It must be well above your slowest run,
+      # including its retries.
+      activeDeadlineSeconds: 900
       backoffLimit: {{retries}}
       podReplacementPolicy: {{replacement}}
       template:
@@ -43,22 +53,26 @@ spec:
           restartPolicy: Never
           containers:
           - name: invoices
-            image: ${IMAGE}`,
+            ${EXAMPLE_IMAGE}
+            image: ${IMAGE}
+            # Measure what your own program needs.
+            resources:
+              requests: { cpu: 100m, memory: 128Mi }
+              limits: { memory: 128Mi }`,
   switches: [
     { name: 'concurrency', label: 'concurrencyPolicy', values: ['Allow', 'Forbid', 'Replace'] },
     { name: 'deadline', label: 'deadline', values: ['none', '20'], lines: { 20: 'startingDeadlineSeconds: 20' } },
     { name: 'retries', label: 'backoffLimit', values: ['6', '0'] },
     { name: 'replacement', label: 'podReplacementPolicy', values: ['TerminatingOrFailed', 'Failed'] },
   ],
-  goal: `In each situation, send all ${INVOICES} invoices, and at most one of them twice.`,
+  goal: `Send all ${INVOICES} invoices without waiting for a later run, and at most one twice.`,
   counted: { label: 'invoices', good: 'sent', bad: 'sent again' },
   // A Job's name ends with the minute at which it was due, and the simulation begins at a full hour.
   labelOf: ({ metadata }) => `Job ${(Number(metadata!.labels!['job-name']!.split('-')[1]) % 60) / PERIOD_MINUTES}`,
   decisions: [
     createsJob,
-    fromEvent(/^JobAlreadyActive/, 'CronJob controller', 'creates no Job, because one is still running'),
+    holdsJobBack,
     fromEvent(/^SuccessfulDelete: Deleted job/, 'CronJob controller', 'deletes the running Job'),
-    createsPod,
     killsAfterGracePeriod,
     fromEvent(/^BackoffLimitExceeded/, 'Job controller', 'gives up: BackoffLimitExceeded'),
   ],
@@ -82,6 +96,10 @@ spec:
         await openOffice(stage, MAIL_SECONDS)
         await stage.runTo(EVICTION_AT)
         stage.notePeriod('its node is drained')
+        stage.cluster.journal.onWrite(({ resource, verb, name }) => {
+          if (resource !== 'pods' || verb !== 'create') return
+          stage.noteDecision({ component: 'Job controller', text: 'creates a new pod', pod: name })
+        })
         await stage.type(`kubectl drain ${livePods(stage.cluster)[0]!.spec!.nodeName}`)
         return judge(stage)
       },
@@ -142,8 +160,8 @@ function invoiceProgram(stage: Stage, mailSeconds: number): PretendImage {
 async function judge(stage: Stage): Promise<Verdict> {
   const { good: sent, bad: repeated } = await stage.finish()
   const share = sent === INVOICES ? `All ${INVOICES}` : `${sent > 0 ? `Only ${sent}` : 'None'} of the ${INVOICES}`
-  return {
-    meetsGoal: sent === INVOICES && repeated <= 1,
-    outcome: `${share} invoices were sent${sent > 0 ? `, ${repeated || 'none'} of them twice` : ''}.`,
-  }
+  const delivery = { text: `${share} invoices went out.`, isGood: sent === INVOICES }
+  if (sent === 0) return verdictOf(delivery)
+  const duplicates = ['None was', 'Only one was'][repeated] ?? `${repeated} invoices were`
+  return verdictOf(delivery, { text: `${duplicates} sent twice.`, isGood: repeated <= 1 })
 }

@@ -7,9 +7,21 @@ import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { shopImage } from '../../../examples/shop/releases.ts'
 import { backsOff, becomesReady, fromEvent, fromPod, killsAfterGracePeriod } from '../decisions.ts'
 import { livePods } from '../pod-rows.ts'
-import { describeLoss, podCount, probe, REQUESTS, shopManifest, shopProgram } from '../shop.ts'
+import {
+  budget,
+  describeLoss,
+  PRE_STOP,
+  PREFERRED_SPREAD,
+  podCount,
+  probe,
+  REQUESTS,
+  resources,
+  shopManifest,
+  shopProgram,
+  TRIAL_PERIOD,
+} from '../shop.ts'
 import type { Stage } from '../stage.ts'
-import type { Story } from '../story.ts'
+import { type Story, verdictOf } from '../story.ts'
 
 const REPLICAS = 3
 const START_SECONDS = 8
@@ -20,20 +32,35 @@ const TROUBLE_AT = 13
 const OUTAGE_SECONDS = 50
 const MAX_LOST = 75
 
+const DEPLOYMENT = shopManifest({
+  deployment: [`replicas: ${REPLICAS}`, TRIAL_PERIOD, 'minReadySeconds: 30'],
+  pod: [PREFERRED_SPREAD],
+  container: [resources('100m'), '{{readiness}}', '{{liveness}}', '{{startup}}', PRE_STOP],
+})
+
+const readiness = (path: string) => `# Use your own path and port. The page must not ask the database,
+# and must answer within the timeout even under full load.
+${probe('readiness', path)}
+  timeoutSeconds: 3`
+
+const liveness = (path: string) => `# More patient than readiness, because restarts make an overload
+# worse. Leave it out if your program exits when it is broken.
+${probe('liveness', path)}
+  timeoutSeconds: 5
+  failureThreshold: 6`
+
+const startup = (path: string) => `# A start that takes more than about two minutes never finishes.
+# Raise the threshold if yours can be that slow.
+${probe('startup', path)}
+  timeoutSeconds: 3
+  failureThreshold: 24`
+
 export const probes: Story = {
-  manifest: shopManifest({
-    deployment: [`replicas: ${REPLICAS}`],
-    container: ['{{readiness}}', '{{liveness}}', '{{startup}}'],
-  }),
+  manifest: `${DEPLOYMENT}\n${budget('maxUnavailable: 1')}`,
   switches: [
-    probeSwitch('readiness'),
-    probeSwitch('liveness'),
-    {
-      name: 'startup',
-      label: 'startup',
-      values: ['none', '/alive'],
-      lines: { '/alive': `${probe('startup')}\n  failureThreshold: 24` },
-    },
+    probeSwitch('readiness', ['/alive', '/health'], readiness),
+    probeSwitch('liveness', ['/alive', '/health'], liveness),
+    probeSwitch('startup', ['/alive'], startup),
   ],
   goal: `In each situation, lose at most ${MAX_LOST} requests, and end with three pods that serve customers.`,
   counted: REQUESTS,
@@ -87,9 +114,9 @@ export const probes: Story = {
   ],
 }
 
-function probeSwitch(kind: 'readiness' | 'liveness'): Switch {
-  const lines = { '/alive': probe(kind, '/alive'), '/health': probe(kind, '/health') }
-  return { name: kind, label: kind, values: ['none', ...Object.keys(lines)], lines }
+function probeSwitch(name: string, paths: readonly string[], yamlOf: (path: string) => string): Switch {
+  const lines = Object.fromEntries(paths.map((path) => [path, yamlOf(path)]))
+  return { name, label: name, values: ['none', ...paths], lines }
 }
 
 /** Runs the shop until the trouble begins. Returns its database. */
@@ -115,8 +142,12 @@ async function judge(stage: Stage): Promise<Verdict> {
   const serving = totals.serving.at(-1)!
   const restarts = sum(livePods(stage.cluster).map(({ status }) => status?.containerStatuses?.[0]?.restartCount ?? 0))
   const afterRestarts = restarts === 0 ? '' : `, after ${counted(restarts, 'restart')}`
-  return {
-    meetsGoal: totals.bad <= MAX_LOST && serving === REPLICAS,
-    outcome: `${describeLoss(totals)} In the end, ${serving < REPLICAS ? 'only ' : ''}${podCount(serving)} served${afterRestarts}.`,
-  }
+  const isWhole = serving === REPLICAS
+  const end = `In the end, ${isWhole ? 'all' : 'only'} ${podCount(serving)} served${afterRestarts}.`
+  const facts = [
+    { text: describeLoss(totals), isGood: totals.bad <= MAX_LOST },
+    { text: end, isGood: isWhole },
+  ]
+  // A small loss is allowed, but it does not explain why a run meets the goal.
+  return verdictOf(...(totals.bad === 0 ? facts : facts.toReversed()))
 }
