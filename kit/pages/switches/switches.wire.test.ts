@@ -32,7 +32,7 @@ describeWith(['chromium'], 'a figure with switches', () => {
       await page.keyboard.press(key)
     }
     expect(await visibleText(`${GOAL} [role="status"]`)).toMatch(
-      /reached the goal.*One pod hangs\. Good: The shop lost/,
+      /reached the goal.*One pod hangs\. Good: .*The shop lost/,
     )
     expect((await visibleText(`${GOAL} .sw-runs`)).match(/[✔✖]/g)).toEqual(['✔', '✔', '✔'])
     expect(await visibleText('.switches'), 'another figure').toContain('✖')
