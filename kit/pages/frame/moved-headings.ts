@@ -87,6 +87,10 @@ const MOVED: Readonly<Record<string, string>> = {
     'read-releases.html#one-manifest-for-a-good-and-a-bad-version',
   'read-all.html#read-releases-one-manifest-for-all-three-releases':
     'read-all.html#read-releases-one-manifest-for-a-good-and-a-bad-version',
+  'read-autoscaling.html#the-target-room-for-the-time-that-a-pod-needs':
+    'read-autoscaling.html#the-target-spare-capacity-while-new-pods-start',
+  'read-all.html#read-autoscaling-the-target-room-for-the-time-that-a-pod-needs':
+    'read-all.html#read-autoscaling-the-target-spare-capacity-while-new-pods-start',
   'security.html#the-finale': 'security.html#the-dashboard-and-the-relay',
   'publishing.html#watching-five-newcomers': 'publishing.html#usage-data',
   'simulation.html#the-judge': 'labs.html#small-components',
