@@ -232,6 +232,11 @@ it('a reference to a variable is not expanded inside another one', () => {
   expect(expand('$(cat $(FILE)) $(FILE)', { FILE: 'a' })).toBe('$(cat $(FILE)) a')
 })
 
+it('unclosed references stay as they are, also a million of them', () => {
+  expect(expand('$(FILE) $$(FILE) $(FILE $$', { FILE: 'a' })).toBe('a $(FILE) $(FILE $')
+  expect(expand('$('.repeat(1_000_000), {})).toHaveLength(2_000_000)
+})
+
 // Step 5.6 cannot demand these, because finished work from earlier releases has other answers.
 describe('the status from our solution', () => {
   it('is Burstable with a limit and a request of zero', () => {

@@ -58,8 +58,9 @@ export async function containerEnvironment(
  * is everything up to the first `)`.
  */
 export function expand(text: string, environment: Readonly<Record<string, string>>): string {
-  return text.replace(/\$(?:\$|\(([^)]*)\))/g, (match, name?: string) => {
-    if (name === undefined) return '$'
+  // The pattern also matches an unclosed reference. Otherwise, each `$(` would search the rest of the text again.
+  return text.replace(/\$(?:\$|\(([^)]*)\)?)/g, (match, name?: string) => {
+    if (name === undefined || !match.endsWith(')')) return match.replaceAll('$$', '$')
     return environment[name] ?? match
   })
 }

@@ -81,7 +81,8 @@ export function containerMounts(
 }
 
 function expandPath(expression: string, environment: Readonly<Record<string, string>>): string {
-  const missing = [...expression.matchAll(/(?<!\$)\$\(([^)]*)\)/g)]
+  const missing = [...expression.matchAll(/(?<!\$)\$\(([^)]*)\)?/g)]
+    .filter(([reference]) => reference.endsWith(')'))
     .map(([, name = '']) => name)
     .filter((name) => !environment[name])
   if (missing.length > 0) throw new ContainerConfigError(`missing value for ${missing.sort().join(', ')}`)
