@@ -51,6 +51,7 @@ export const slow = [
 export const slowSimulations = [
   'kit/verification/shop/lessons.test.ts',
   'kit/pages/cluster/released-links.test.ts',
+  'kit/verification/released/controller-games.test.ts',
   'kit/pages/cluster/session.test.ts',
   'kit/pages/editor/situations.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
