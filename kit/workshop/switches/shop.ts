@@ -8,16 +8,16 @@ import type { Stage, Totals } from './stage.ts'
 export const REQUESTS: Outline['counted'] = { label: 'requests', good: 'answered', bad: 'lost' }
 export const EXAMPLE_IMAGE = '# This image is only an example. Use your own.'
 export const PRE_STOP = `lifecycle:
-  # Pause until your load balancer has stopped sending. The pause
+  # Set the time that your load balancer needs to stop sending. It
   # and the shutdown must fit into the grace period (default: 30 s).
   preStop:
     sleep: { seconds: 5 }`
-export const READINESS = `# Use your own path and port. The page must not ask the database.
+export const READINESS = `# Use your own path in each probe. It must not query the database.
 ${probe('readiness')}
   timeoutSeconds: 3`
-export const TRIAL_PERIOD = '# A release waits this long for each new pod, to catch early crashes.'
+export const TRIAL_PERIOD = '# A new pod must stay ready this long, so early crashes stop a release.'
 export const PREFERRED_SPREAD = `# Only a preference, so it blocks no drain or release. If the pods end
-# up on one node, "kubectl rollout restart" spreads them again.
+# up on one node, "kubectl rollout restart" usually spreads them again.
 ${spread('ScheduleAnyway')}`
 
 /** The YAML that a story adds at three levels of the Deployment. */
@@ -54,6 +54,7 @@ spec:
   selector: { app: shop }
   ports:
   - port: 80
+    # Use your program's port here and in each probe.
     targetPort: 8080`
 }
 
@@ -87,7 +88,7 @@ kind: PodDisruptionBudget
 metadata: { name: shop }
 spec:
   # A drain waits for replacements, so other nodes need room for them.
-  # No budget keeps a single replica available.
+  # With only one replica, a drain either causes an outage or is blocked.
   ${limit}
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:

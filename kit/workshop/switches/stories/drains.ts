@@ -33,7 +33,7 @@ ${spread('DoNotSchedule')}
 
 const DEPLOYMENT = shopManifest({
   deployment: [
-    '# Run at least two, and one more than your customers need.',
+    '# Run at least two, and one more than your peak load needs.',
     'replicas: {{replicas}}',
     TRIAL_PERIOD,
     'minReadySeconds: 30',

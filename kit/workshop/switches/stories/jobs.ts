@@ -33,7 +33,7 @@ metadata:
   name: invoices
 spec:
   # A run can be repeated or skipped, so the program must be safe to repeat,
-  # and must handle all the work that is waiting.
+  # and must handle all the work that is waiting. Use your own schedule.
   schedule: "*/${PERIOD_MINUTES} * * * *"
   # In a zone with daylight saving time, avoid the hour of the clock change.
   timeZone: Etc/UTC

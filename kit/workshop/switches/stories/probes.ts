@@ -38,7 +38,7 @@ const DEPLOYMENT = shopManifest({
   container: [resources('100m'), '{{readiness}}', '{{liveness}}', '{{startup}}', PRE_STOP],
 })
 
-const readiness = (path: string) => `# Use your own path and port. The page must not ask the database,
+const readiness = (path: string) => `# Use your own path in each probe. It must not query the database,
 # and must answer within the timeout even under full load.
 ${probe('readiness', path)}
   timeoutSeconds: 3`
@@ -49,7 +49,7 @@ ${probe('liveness', path)}
   timeoutSeconds: 5
   failureThreshold: 6`
 
-const startup = (path: string) => `# A start that takes more than about two minutes never finishes.
+const startup = (path: string) => `# A program that needs over two minutes to start is restarted.
 # Raise the threshold if yours can be that slow.
 ${probe('startup', path)}
   timeoutSeconds: 3
