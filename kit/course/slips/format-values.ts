@@ -49,8 +49,13 @@ function format(value: unknown, outer: readonly object[], budget: Budget): strin
   if (value instanceof Set) return enclose('Set {', [...value], inner, '}')
   if (Array.isArray(value)) return enclose('[', value, inner, ']')
   if (value instanceof Uint8Array) return enclose('Uint8Array [', [...value], inner, ']')
+  // As in Node, a getter is not called, because it could throw or change something.
+  const field = (key: string) => {
+    const property = Object.getOwnPropertyDescriptor(value, key)
+    return property?.get ? '[Getter]' : inner(property?.value)
+  }
   // All fields are shown, because any of them may be the one that matters. The budget limits their contents.
-  const fields = enclose('{', Object.entries(value), ([key, part]) => `${key}: ${inner(part)}`, '}', MAX_VALUES)
+  const fields = enclose('{', Object.keys(value), (key) => `${key}: ${field(key)}`, '}', MAX_VALUES)
   return hasPrivateFields(value) ? `${fields} (#private fields are hidden: log them by name)` : fields
 }
 

@@ -57,3 +57,12 @@ it('says why it shows nothing of private fields and iterators', () => {
   expect(formatValues([new Queue()])).toContain('#private fields are hidden')
   expect(formatValues([new Queue().keys()])).toContain('an iterator')
 })
+
+it('does not call a getter, which could fail the test', () => {
+  const queue = {
+    get first(): never {
+      throw new Error('empty')
+    },
+  }
+  expect(formatValues([queue])).toBe('{ first: [Getter] }')
+})
