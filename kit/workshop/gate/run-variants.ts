@@ -86,7 +86,7 @@ export async function createVariantRunner<Test extends VariantTest>(
       signs.ended(module.moduleId)
       if (test && !blocked) ended(test, module)
     }
-    const stopListening = listenForSigns((sign) => signs.sign(sign, clock.now()))
+    const listener = listenForSigns((sign) => signs.sign(sign, clock.now()))
     const looker = setInterval(() => {
       const [silent] = signs.silent(ENDLESS_AFTER_MS * timeoutFactor, clock.now())
       if (blocked || !silent) return
@@ -108,7 +108,7 @@ export async function createVariantRunner<Test extends VariantTest>(
       )
     } finally {
       clearInterval(looker)
-      stopListening()
+      listener.stop()
     }
     return blocked
   }

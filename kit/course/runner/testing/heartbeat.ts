@@ -5,7 +5,7 @@
  */
 import { setMaxListeners } from 'node:events'
 import { BroadcastChannel } from 'node:worker_threads'
-import { afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
 import { limitLoops } from '../../slips/loop-limit.ts'
 import { HEARTBEAT_MS, SIGNS_CHANNEL, type SignOfLife } from './signs-of-life.ts'
 import { recordOutput } from './test-output.ts'
@@ -55,6 +55,8 @@ afterEach(({ task }) => {
 })
 post()
 const timer = setInterval(post, HEARTBEAT_MS).unref()
+// A thread that waits to be reused must not vouch for another one, which may be blocked in the same file.
+afterAll(() => clearInterval(timer))
 globalThis.endHeartbeat = () => {
   clearInterval(timer)
   channel.close()

@@ -225,9 +225,11 @@ function startRun(
   collector.begin((lab, step, done) => {
     lastSignMs = clock.now()
     if (!stopped) events.progress?.(lab, step, done)
+    // A file that has ended with an endless loop must not be reported as an ordinary failure.
+    listener.drain()
     reportEnded()
   })
-  const stopListening = listenForSigns((sign) => {
+  const listener = listenForSigns((sign) => {
     if (!order.has(sign.file)) return
     lastSignMs = clock.now()
     signs.sign(sign, lastSignMs)
@@ -257,7 +259,7 @@ function startRun(
       reportEnded()
     } finally {
       clearInterval(watchdog)
-      stopListening()
+      listener.stop()
     }
   }
   return { finished: run(), stop }

@@ -29,7 +29,7 @@ describe('heartbeats', () => {
   it('are received from other threads', async () => {
     const channel = new BroadcastChannel(SIGNS_CHANNEL)
     const heard = new Promise<SignOfLife>((resolve) => {
-      const stop = listenForSigns((sign) => {
+      const { stop } = listenForSigns((sign) => {
         stop()
         resolve(sign)
       })
@@ -38,4 +38,15 @@ describe('heartbeats', () => {
     expect(await heard).toEqual({ file, test: 'adds' })
     channel.close()
   })
+})
+
+it('hears a queued sign at once if a result has overtaken it', () => {
+  const heard: SignOfLife[] = []
+  const listener = listenForSigns((sign) => heard.push(sign))
+  const channel = new BroadcastChannel(SIGNS_CHANNEL)
+  channel.postMessage({ file: 'queued.test.ts' })
+  listener.drain()
+  listener.stop()
+  channel.close()
+  expect(heard).toContainEqual({ file: 'queued.test.ts' })
 })

@@ -7,7 +7,7 @@
  * is not silent.
  */
 import { url as inspectorUrl } from 'node:inspector'
-import { BroadcastChannel } from 'node:worker_threads'
+import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import type { LoopPlace } from '../../slips/loop-limit.ts'
 import type { Printed } from '../outcomes/outcome.ts'
 
@@ -89,10 +89,27 @@ export class SignsOfLife {
   }
 }
 
-/** Returns the function that ends listening. */
-export function listenForSigns(heard: (sign: SignOfLife) => void): () => void {
+interface SignListener {
+  /** Hears the signs that are still queued. A worker's results come through another port, and can overtake them. */
+  drain(): void
+  stop(): void
+}
+
+export function listenForSigns(heard: (sign: SignOfLife) => void): SignListener {
   const channel = new BroadcastChannel(SIGNS_CHANNEL)
   channel.unref()
   channel.onmessage = (message: unknown) => heard((message as { data: SignOfLife }).data)
-  return () => channel.close()
+  // Node accepts a BroadcastChannel here, although its types do not.
+  const receive = () => receiveMessageOnPort(channel as unknown as MessagePort)
+  let isOpen = true
+  return {
+    drain() {
+      if (!isOpen) return
+      for (let next = receive(); next; next = receive()) heard(next.message as SignOfLife)
+    },
+    stop() {
+      isOpen = false
+      channel.close()
+    },
+  }
 }

@@ -3,7 +3,7 @@
  * and the report about a failure needs a dozen runs. So those runs take over the thread of the run before, in which
  * Vitest loads all modules anew. A page does the same in its Worker.
  *
- * Guarantee: the first run on the learner's code always gets new threads.
+ * Guarantee: the first run on the learner's code always gets new threads. With -t, that is the run that lists the tests.
  */
 import {
   type PoolOptions,
