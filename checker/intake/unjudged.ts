@@ -20,6 +20,8 @@ import { type ChosenFiles, follows, helpersOf, readContent, replaces, type Versi
 /** Of one step. Further reasons do not help the instructor. */
 const MAX_DOUBTS = 3
 const MAX_NAME_LENGTH = 200
+/** No stub has so many parts. An upload can claim more, and each one costs a search through a file. */
+const MAX_PARTS = 100
 const NO_PATHS: ReadonlyMap<string, readonly Step[]> = new Map()
 const OWN_TEST = /\.(test|spec)\b[^/]*$/
 
@@ -101,7 +103,8 @@ function mayBeMeant(other: Version, judged: Version | undefined, lab: Lab, path:
   if (!judged) return !own.isUntouched
   const { text, unwritten, isUntouched } = readContent(judged.file, lab, path)
   if (own.text === text) return false
-  if ([...unwritten].some((part) => !own.unwritten.has(part) && own.text.includes(part.split('.').at(-1)!))) return true
+  const missing = [...unwritten].slice(0, MAX_PARTS)
+  if (missing.some((part) => !own.unwritten.has(part) && own.text.includes(part.split('.').at(-1)!))) return true
   return !own.isUntouched && (isUntouched || !isCombined || !replaces(judged, other))
 }
 

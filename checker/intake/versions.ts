@@ -94,6 +94,9 @@ function placeLooseHelpers(chosen: Map<string, Version>, lab: Lab, uploads: read
   }
 }
 
+/** A lab may not have more files. Each path is compared with every file that is left over, so their number is limited. */
+const MAX_PATHS = 300
+
 /** The paths of the student's own files that a step imports, directly or not. They may be missing. */
 export function helpersOf(step: Step, lab: Lab, chosen: ChosenFiles): string[] {
   const stepFiles = new Set(lab.steps.flatMap(({ files }) => files))
@@ -105,7 +108,7 @@ export function helpersOf(step: Step, lab: Lab, chosen: ChosenFiles): string[] {
       specifier.startsWith('.') ? posix.join(path, '..', specifier) : specifier.replace(/^#\w+\//, '')
     for (const specifier of specifiersIn((file && readNote(file)) ?? '')) {
       const target = targetOf(withEnding(specifier, (each) => chosen.has(targetOf(each))))
-      if (stepFiles.has(target)) continue
+      if (stepFiles.has(target) || paths.size >= MAX_PATHS) continue
       if (chosen.has(target)) paths.add(target)
       else if (/^\.\.?\/./.test(specifier) && !target.startsWith('..')) paths.add(target.replace(/(\.[jt]s)?$/, '.ts'))
     }
