@@ -6,7 +6,8 @@ export function markFound(): void {
   const query = new URLSearchParams(location.search).get('find')
   const heading = document.getElementById(location.hash.slice(1))
   if (!query || !heading) return
-  const nodes = sectionOf(heading).flatMap(textNodesIn)
+  // The heading of a folded section stands in the fold's title.
+  const nodes = sectionOf(heading.closest('summary') ?? heading).flatMap(textNodesIn)
   // A phrase may run through several elements, such as a link.
   const places = placesOf(query, nodes.map(({ data }) => data).join(''))
   const marks: HTMLElement[] = []
