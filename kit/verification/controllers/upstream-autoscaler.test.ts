@@ -5,6 +5,7 @@ import { type AutoscalerWorld, reconcileAutoscaler } from '#controllers/given/au
 import type { HorizontalPodAutoscaler, Pod, Stored } from '#kit/api/objects.ts'
 
 const ago = (seconds: number) => new Date(-seconds * 1000).toISOString()
+const named = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: ago(3600) })
 const container = (name: string) => ({ name, resources: { requests: { cpu: '1' } } })
 const running = (ageSeconds: number, ready: string, sinceSeconds: number) => ({
   status: {
@@ -46,9 +47,9 @@ function worldOf(all: readonly UsedPod[], { replicas = all.length, behavior }: S
   }
   const spec = { maxReplicas: 40, metrics: [HALF_CPU], behavior }
   return {
-    autoscaler: { metadata: { name: 'shop' }, spec } as Stored<HorizontalPodAutoscaler>,
+    autoscaler: { metadata: named('shop'), spec } as Stored<HorizontalPodAutoscaler>,
     scale: { resource: 'deployments', object: { spec: { replicas } } },
-    pods: all.map(({ traits }, index) => ({ metadata: { name: `p${index}` }, ...ORDINARY, ...traits }) as Stored<Pod>),
+    pods: all.map(({ traits }, index) => ({ metadata: named(`p${index}`), ...ORDINARY, ...traits }) as Stored<Pod>),
     usage,
     proposals: [],
     events: [],
