@@ -25,7 +25,7 @@ const FROM_PACKAGES = {
   'fonts/source-serif-bold.woff2': '@fontsource/source-serif-4/files/source-serif-4-latin-600-normal.woff2',
   'fonts/source-serif-licence.txt': '@fontsource/source-serif-4/LICENSE',
 }
-/** The picture of the README. An edition does not have it. */
+/** The picture in the preview of a shared link. An edition does not have it. */
 const PREVIEW = 'docs/front-page.png'
 
 export function faceFiles(root: string): Map<string, string | Buffer> {
