@@ -10,6 +10,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { LITTER } from '#kit/system/litter.ts'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
+import { FILES_LEFT_OUT } from './samples.ts'
 import {
   alone,
   docker,
@@ -103,6 +104,7 @@ export function withKitTests(
           test: {
             name: 'slow',
             include: slow,
+            exclude: process.env.TEST_SAMPLES_LOG ? [...FILES_LEFT_OUT] : [],
             maxWorkers: slowWorkers,
             sequence: { groupOrder: 3 },
           },

@@ -9,6 +9,7 @@ import { checkpointFile } from '#course/lessons/shop/checkpoint-file.ts'
 import { generateStubTree, writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { BROWSERS } from '#testing/browsers.ts'
+import { sample } from '#testing/sampling.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -49,7 +50,7 @@ function shopIn(tab: Tab) {
   }
 }
 
-for (const [name, tools, open] of BROWSERS) {
+for (const [name, tools, open] of sample('shop/page.wire', BROWSERS, ([name]) => name)) {
   describeWith(tools, name, () => {
     let tab: Tab
     let shop: ReturnType<typeof shopIn>

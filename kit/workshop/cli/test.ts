@@ -11,8 +11,8 @@
  * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with
  * `npm run soak -- tests`, or when you name one of them.
  *
- * With --sampled, it runs the same files as with --all, or those that you name. A test with many cases then runs only
- * the sample that `kit/testing/samples.ts` lists, and the run says what it has left out. CI does this.
+ * With --sampled, it runs nearly the same files as with --all, or those that you name. A test with many cases then runs
+ * only the sample that `kit/testing/samples.ts` lists, and the run says what it has left out. CI does this.
  *
  * It also takes the flags of Vitest, such as -t for the title of a test.
  *
@@ -31,6 +31,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { chooseStep } from '#testing/chosen-step.ts'
+import { FILES_LEFT_OUT } from '#testing/samples.ts'
 import { beginSampling, describeLeftOut } from '#testing/sampling.ts'
 import { prepareTools } from './prepare-tools.ts'
 import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from './step-checks.ts'
@@ -61,6 +62,7 @@ export async function main(args: string[]): Promise<number> {
   const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
   if (withSlow) console.log(describeSlowest(modules))
   if (isSampled) console.log(describeLeftOut(samplesLog))
+  if (isSampled) console.log(['Files that never run with --sampled:', ...FILES_LEFT_OUT].join('\n  '))
   // With LAB_MINE, the tests judge the learner's code of some labs.
   const judged = process.env.LAB_MINE ? undefined : describeJudged(modules.map((module) => module.relativeModuleId))
   return reportCounts(runs, judged)
