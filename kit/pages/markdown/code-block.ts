@@ -30,7 +30,9 @@ interface Line {
 export function codeBlock(code: string, language: string, hasAnchors = false): string {
   const lang = LANGUAGES.find((each) => each === language) ?? 'text'
   const lines = linesOf(code.trimEnd(), lang === 'ts')
-  const tokens = highlighter.codeToTokensBase(lines.map(({ text }) => text).join('\n'), { theme, lang })
+  // By default, Shiki gives up on a line after half a second, so a busy machine would build other pages.
+  const options = { theme, lang, tokenizeTimeLimit: 0 } as const
+  const tokens = highlighter.codeToTokensBase(lines.map(({ text }) => text).join('\n'), options)
   const isCommand = language === 'console' ? commandMarks(code) : []
   const rows = lines.map(({ number, text }, at) => {
     const indent = COMMENT.exec(text)?.[0].length ?? text.length - text.trimStart().length + WRAP_INDENT
