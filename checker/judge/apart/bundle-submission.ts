@@ -9,7 +9,7 @@
  * solution, becomes a module that throws an error. So does a file that does not parse: only its importers fail.
  */
 
-import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { mayImport } from '#loading/allowed-imports.ts'
@@ -19,7 +19,7 @@ import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
 import { withThrowingAssignments } from './constant-assignments.ts'
-import { TO_JUDGE } from './pipe.ts'
+import { sendAnswer } from './pipe.ts'
 import { type Bundle, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
 import { throwingModule } from './throwing-module.ts'
 
@@ -128,5 +128,5 @@ function isInside(folder: string, file: string): boolean {
   return path !== '' && !path.startsWith('..') && !path.includes(`..${sep}`)
 }
 
-writeFileSync(join(pipes, TO_JUDGE), JSON.stringify(await bundleSubmission()))
+sendAnswer(pipes, JSON.stringify(await bundleSubmission()))
 process.exit(0)

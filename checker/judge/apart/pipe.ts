@@ -3,7 +3,7 @@
  * the code synchronously.
  */
 import { spawnSync } from 'node:child_process'
-import { chmodSync, closeSync, constants, mkdtempSync, openSync, readSync, writeSync } from 'node:fs'
+import { chmodSync, closeSync, constants, mkdtempSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 
 const TO_SUBMISSION = 'to-submission'
@@ -80,6 +80,20 @@ export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes 
       closeSync(input)
       closeSync(output)
     },
+  }
+}
+
+/** Sends one text to a judge that has opened its pipe already. Throws if the judge has ended, as after Ctrl-C. */
+export function sendAnswer(folder: string, text: string): void {
+  const path = join(folder, TO_JUDGE)
+  // Without any reader, opening a pipe for writing would block forever.
+  const reader = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
+  const output = openSync(path, constants.O_WRONLY)
+  closeSync(reader)
+  try {
+    writeFileSync(output, text)
+  } finally {
+    closeSync(output)
   }
 }
 
