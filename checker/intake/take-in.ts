@@ -15,7 +15,7 @@ export interface IntakeLimits {
   readonly depth: number
 }
 
-const LIMITS: IntakeLimits = {
+export const LIMITS: IntakeLimits = {
   filesPerLab: 300,
   bytesPerFile: 512 * 1024,
   bytesPerLab: 4 * 1024 * 1024,

@@ -17,7 +17,7 @@ import { nameOf } from './download-names.ts'
 import { labNamed } from './find-code.ts'
 import type { Upload } from './found-submission.ts'
 import { readTime } from './platform-time.ts'
-import { readNote } from './take-in.ts'
+import { LIMITS, readNote } from './take-in.ts'
 
 /** Of one file. More are not read. */
 const MAX_VERSIONS = 20
@@ -94,8 +94,8 @@ function placeLooseHelpers(chosen: Map<string, Version>, lab: Lab, uploads: read
   }
 }
 
-/** A lab may not have more files. Each path is compared with every file that is left over, so their number is limited. */
-const MAX_PATHS = 300
+/** Each path is compared with every file that is left over, so their number is limited. */
+const MAX_PATHS = LIMITS.filesPerLab
 
 /** The paths of the student's own files that a step imports, directly or not. They may be missing. */
 export function helpersOf(step: Step, lab: Lab, chosen: ChosenFiles): string[] {

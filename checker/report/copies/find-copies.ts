@@ -46,7 +46,7 @@ const MOST_OF_CLASS = 'most of the class'
  */
 const MIN_RUNS = 200
 const MIN_SHARE = 0.6
-/** Code in at least half of the submissions may come from the lecture. So it pairs no two students. */
+/** Code in more than half of the submissions may come from the lecture. So it pairs no two students. */
 const COMMON_SHARE = 0.5
 const MIN_CLASS = 10
 const MAX_FUNCTIONS = 4

@@ -497,7 +497,12 @@ it.each([
   { decisions: 'oral: 10\nstudents: { ann: { oral: 10 } }', upload: 'Rar!', label: 'To give no points', cell: '50' },
   { decisions: 'students: { ann: { extra: 1 } }', upload: 'Rar!', label: 'To give full points', cell: '110' },
   { decisions: '', upload: work(RIGHT, '3.2'), label: 'To give no points', cell: '0' },
-  { decisions: `${LATE}due: 2026-03-01T09:00Z`, upload: work(RIGHT, '3.1'), label: "computer's zone", cell: /^\d+$/ },
+  {
+    decisions: `${LATE}due: 2026-03-01T09:00Z`,
+    upload: work(RIGHT, '3.1'),
+    label: "computer's zone",
+    cell: new Date('2026-03-01T10:00') > new Date('2026-03-01T09:00Z') ? '90' : '100',
+  },
 ])('holds a grade back until "$label" is pasted: $decisions', async ({ decisions, upload, label, cell }) => {
   const file = download('1.zip', { [ANNS_UPLOAD]: upload })
   const run = () => grade('Lab', file, '--step', '3.1', '--gradebook', put('a.csv', ANN))
@@ -505,6 +510,6 @@ it.each([
   expect(await run()).toEqual([''])
   expect(result('ann.html')).toContain('These points are provisional')
   put('results/overrides.yaml', `${decisions}\n${answerUnder(label)}`)
-  expect(await run()).toEqual([typeof cell === 'string' ? cell : expect.stringMatching(cell)])
+  expect(await run()).toEqual([cell])
   expect(result('ann.html')).not.toContain('These points are provisional')
 })
