@@ -62,10 +62,11 @@ export function createPartList(
     current: () => parts(),
     /** The solution stands in for a whole class until all its methods are written. */
     writtenSymbols(): string[] {
-      const all = writtenParts(data.tasks, (file) => labTexts()[file])
+      const texts = labTexts()
+      const all = writtenParts(data.tasks, (file) => texts[file])
       const ownerOf = (symbol: string) => symbol.split('.')[0]
       const unwritten = new Set(all.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
-      return parts().flatMap(({ symbol }) => (unwritten.has(ownerOf(symbol)) ? [] : symbol))
+      return parts(texts).flatMap(({ symbol }) => (unwritten.has(ownerOf(symbol)) ? [] : symbol))
     },
   }
 }

@@ -18,7 +18,8 @@ const COPY = 'kit.copy.'
 
 /** Undefined for a file that is still its stub, or is damaged. Its lines end as in the editor. */
 export function readFile(path: string): SavedFile | undefined {
-  const saved = parseSavedFile(read(FILE + path) ?? '')
+  const entry = read(FILE + path)
+  const saved = entry ? parseSavedFile(entry) : undefined
   return saved && { text: saved.text.replace(/\r\n?/g, '\n'), stub: saved.stub }
 }
 
