@@ -11,17 +11,7 @@ import { LITTER } from '#kit/system/litter.ts'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 import { FILES_LEFT_OUT } from './samples.ts'
-import {
-  alone,
-  docker,
-  everything,
-  LONG,
-  LONGEST,
-  slow,
-  slowInstalls,
-  slowPages,
-  slowSimulations,
-} from './test-lists.ts'
+import { alone, docker, everything, LONG, LONGEST, slow, slowInstalls, slowPages, slowShared } from './test-lists.ts'
 
 /** The longest first, so that no CPU waits at the end. */
 class LongestFirst extends BaseSequencer {
@@ -39,7 +29,7 @@ class LongestFirst extends BaseSequencer {
 /** Most of these tests wait for sockets and for other processes: with a worker per CPU, half the machine would sleep. */
 const maxWorkers = 2 * availableParallelism()
 /** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
-const slowWorkers = availableParallelism() + 1
+const slowWorkers = availableParallelism() + 2
 
 /** See kit/testing/timeout-factor.ts. */
 const TIMEOUT_FACTOR = 20
@@ -63,6 +53,7 @@ export function withKitTests(
       exclude: [
         ...defaultExclude,
         ...LITTER.map((name) => `**/${name}`),
+        ...(process.env.TEST_SAMPLES_LOG ? FILES_LEFT_OUT : []),
         ...ownLabs.map(({ name }) => `labs/${name}/tests/**`),
       ],
       pool: 'forks',
@@ -93,7 +84,7 @@ export function withKitTests(
             ...byNode,
             name: 'shared',
             include: everything,
-            exclude: [...alone, ...docker, ...slow, ...slowSimulations, ...slowPages, ...slowInstalls],
+            exclude: [...alone, ...docker, ...slow, ...slowShared, ...slowPages, ...slowInstalls],
             isolate: false,
             maxWorkers,
             sequence: { groupOrder: 1 },
@@ -104,7 +95,6 @@ export function withKitTests(
           test: {
             name: 'slow',
             include: slow,
-            exclude: process.env.TEST_SAMPLES_LOG ? [...FILES_LEFT_OUT] : [],
             maxWorkers: slowWorkers,
             sequence: { groupOrder: 3 },
           },
@@ -112,8 +102,10 @@ export function withKitTests(
         {
           extends: true,
           test: {
+            ...byNode,
             name: 'slow-pages',
             include: slowPages,
+            isolate: false,
             maxWorkers: slowWorkers,
             sequence: { groupOrder: 5 },
           },
@@ -121,6 +113,7 @@ export function withKitTests(
         {
           extends: true,
           test: {
+            ...byNode,
             name: 'slow-installs',
             include: slowInstalls,
             env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
@@ -132,8 +125,8 @@ export function withKitTests(
           extends: true,
           test: {
             ...byNode,
-            name: 'slow-simulations',
-            include: slowSimulations,
+            name: 'slow-shared',
+            include: slowShared,
             isolate: false,
             maxWorkers: slowWorkers,
             sequence: { groupOrder: 3 },

@@ -11,6 +11,7 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { BROWSERS } from '#testing/browsers.ts'
+import { sample } from '#testing/sampling.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -125,7 +126,7 @@ describeWith(['chromium'], 'lessons in a page', () => {
     expect(await lesson.text('#versions summary')).toMatch(/Earlier versions \(\d\)/)
   })
 
-  it.each(readChapters())(
+  it.each(sample('lessons/page.wire', readChapters(), ({ id }) => id))(
     'plays the last lesson of the chapter $id, which passes its step',
     async ({ lessons, step }) => {
       const earlier = lessons.slice(0, -1).filter(({ id }) => !['scheduler-2', 'scheduler-10'].includes(id))

@@ -21,6 +21,7 @@ import type { OwnFile } from '#shop/own-files.ts'
 import { openShop, playAnswer } from '#shop/play-actions.ts'
 import type { ComponentFile } from '#shop/serve-shop.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
+import { sample } from '#testing/sampling.ts'
 import { ANSWERS } from './answers.ts'
 
 /** Step 3.13 does not demand spreading, and the other scheduler fills one node first. The lesson then offers ours. */
@@ -37,6 +38,8 @@ it('each exercise has a place in the course, in the order of its list', () => {
   const inOrder = chapters.flatMap(stopsOf).filter(({ kind }) => kind === 'shop')
   expect(inOrder.map(({ id }) => id)).toEqual(Object.keys(EXERCISES))
 })
+
+const triedFromAllSides = sample('shop/lessons', lessons, ({ id }) => id)
 
 describe.each(lessons)('$id', (lesson) => {
   const { id, chapter } = lesson
@@ -56,6 +59,8 @@ describe.each(lessons)('$id', (lesson) => {
     expect(files.map(({ component }) => component)).toContain(chapter.id)
     expect(await playOnCheckpoints(answer)).toEqual({ isDone: true, failed: [] })
   })
+
+  if (!triedFromAllSides.includes(lesson)) return
 
   it.each([...right.keys()])('is solved by the right answer %i of another shape', async (at) => {
     expect(right.length).toBeGreaterThanOrEqual(2)

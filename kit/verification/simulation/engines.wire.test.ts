@@ -9,7 +9,6 @@ import { bundle } from '#loading/bundle.mjs'
 import { createCollector, packChunk } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import { BROWSERS } from '#testing/browsers.ts'
-import { sample } from '#testing/sampling.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { run } from './fixed-run.ts'
@@ -41,7 +40,7 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-for (const [name, tools, open] of sample('simulation/engines', BROWSERS, ([name]) => name)) {
+for (const [name, tools, open] of BROWSERS) {
   describeWith(tools, `a run in ${name}`, () => {
     let tab: Tab
     beforeAll(async () => {

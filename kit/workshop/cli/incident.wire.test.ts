@@ -15,6 +15,8 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 
+/** In this incident, the player repairs a copy of the scheduler. */
+const WITH_CODE = 'room-to-spare'
 const FUNCTIONS = `incident() { "$NODE" "$START" incident "$@"; }
 etcdctl() { incident etcdctl "$@"; }
 `
@@ -135,7 +137,9 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
-  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday']))('plays %s', async (id) => {
+  const further = sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday', WITH_CODE])
+
+  it.each(further.filter((id) => id !== WITH_CODE))('plays %s', async (id) => {
     const { repair, scenario } = await open(id)
     writeFileSync(join(folder, 'shop.yaml'), scenario.debrief.manifest ?? '')
     // People need longer between two commands than a script does.
@@ -143,8 +147,8 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toContain('Solved')
   })
 
-  it('lets the player mend a copy of a component', async () => {
-    await open('room-to-spare', 'soft-taint')
+  it.each(further.filter((id) => id === WITH_CODE))('lets the player mend a component in %s', async (id) => {
+    await open(id, 'soft-taint')
     const copy = (await succeed('incident code kube-scheduler')).match(/runs: (.*)/)![1]!
     const file = join(folder, copy, 'filters/taints.ts')
     expect(await succeed('kubectl get pods')).toContain('Pending')

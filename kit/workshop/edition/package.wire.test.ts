@@ -128,14 +128,16 @@ describe.each(sample('edition/package', FORMS, ({ form }) => form))('the package
   })
 
   // npm packs the same files for both forms, and these commands install all packages once more.
-  it.runIf(form === 'a tarball')('judges the work in a workshop, and tests the solutions', async () => {
-    const queue = join(workshop, 'labs/03-scheduler/src/queue.ts')
-    writeFileSync(queue, readFileSync(join(root, 'solutions/03-scheduler/queue.ts')))
-    const { stdout } = await run('npm', ['run', 'lab', '3.1'], { cwd: workshop })
-    expect(stdout).toContain('Step 3.1 passes')
-    const tests = await run('npm', ['test', '--', '--quick', 'step-1-queue'], { cwd: workshop })
-    expect(tests.stdout).toMatch(/ passed, 0 failed, 0 skipped\n$/)
-  })
+  if (form === 'a git URL') {
+    it('judges the work in a workshop, and tests the solutions', async () => {
+      const queue = join(workshop, 'labs/03-scheduler/src/queue.ts')
+      writeFileSync(queue, readFileSync(join(root, 'solutions/03-scheduler/queue.ts')))
+      const { stdout } = await run('npm', ['run', 'lab', '3.1'], { cwd: workshop })
+      expect(stdout).toContain('Step 3.1 passes')
+      const tests = await run('npm', ['test', '--', '--quick', 'step-1-queue'], { cwd: workshop })
+      expect(tests.stdout).toMatch(/ passed, 0 failed, 0 skipped\n$/)
+    })
+  }
 
   it('takes new tests into the workshop, and leaves the work as it is', async () => {
     const read = (path: string) => readFileSync(join(workshop, 'labs/03-scheduler', path), 'utf8')

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { checkVariants } from './lesson-variants.ts'
 
 // A variant may wait on its signal once for each pod. Node would warn of a leak.
@@ -13,7 +14,7 @@ setMaxListeners(0)
 // Only inside the kit do imports such as `#kit/…` work.
 mkdirSync(join(root, '.lab'), { recursive: true })
 
-describe.each(readChapters(root))('the chapter $id', (chapter) => {
+describe.each(sample('gate/lesson-variants', readChapters(root), ({ id }) => id))('the chapter $id', (chapter) => {
   const folder = mkdtempSync(join(root, '.lab', 'variants-'))
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
