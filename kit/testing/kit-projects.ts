@@ -30,6 +30,8 @@ class LongestFirst extends BaseSequencer {
 const maxWorkers = 2 * availableParallelism()
 /** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
 const slowWorkers = availableParallelism() + 2
+/** A browser alone keeps more than one CPU busy. */
+const pageWorkers = availableParallelism() + 1
 
 /** See kit/testing/timeout-factor.ts. */
 const TIMEOUT_FACTOR = 20
@@ -106,7 +108,7 @@ export function withKitTests(
             name: 'slow-pages',
             include: slowPages,
             isolate: false,
-            maxWorkers: slowWorkers,
+            maxWorkers: pageWorkers,
             sequence: { groupOrder: 5 },
           },
         },
@@ -117,7 +119,7 @@ export function withKitTests(
             name: 'slow-installs',
             include: slowInstalls,
             env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
-            maxWorkers: slowWorkers,
+            maxWorkers: pageWorkers,
             sequence: { groupOrder: 5 },
           },
         },
