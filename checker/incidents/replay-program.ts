@@ -1,8 +1,8 @@
 /** The program of a sandbox: it checks the hand-in that lies beside it, and writes the verdict to its pipe. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { checkLinked } from '#pages/incidents/check-linked.ts'
-import { TO_JUDGE } from '../judge/apart/pipe.ts'
+import { sendAnswer } from '../judge/apart/pipe.ts'
 
 const [, program = '', pipes = ''] = process.argv
 const read = (name: string) => JSON.parse(readFileSync(join(dirname(program), name), 'utf8'))
@@ -15,5 +15,5 @@ const { solved, problems } = await checkLinked(new Map(read('modules.json')), re
     problems: [`It cannot be replayed: ${error.message}`],
   }),
 )
-writeFileSync(join(pipes, TO_JUDGE), JSON.stringify({ solved, problems }))
+sendAnswer(pipes, JSON.stringify({ solved, problems }))
 process.exit(0)
