@@ -30,7 +30,7 @@ interface Line {
 export function codeBlock(code: string, language: string, hasAnchors = false): string {
   const lang = LANGUAGES.find((each) => each === language) ?? 'text'
   const lines = linesOf(code.trimEnd(), lang === 'ts')
-  // By default, Shiki gives up on a line after half a second, so a busy machine would build other pages.
+  // By default, Shiki gives up on a line after half a second, so a busy machine would produce different HTML.
   const options = { theme, lang, tokenizeTimeLimit: 0 } as const
   const tokens = highlighter.codeToTokensBase(lines.map(({ text }) => text).join('\n'), options)
   const isCommand = language === 'console' ? commandMarks(code) : []

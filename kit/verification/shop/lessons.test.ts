@@ -39,7 +39,7 @@ it('each exercise has a place in the course, in the order of its list', () => {
   expect(inOrder.map(({ id }) => id)).toEqual(Object.keys(EXERCISES))
 })
 
-const triedFromAllSides = sample('shop/lessons', lessons, ({ id }) => id)
+const sampledLessons = sample('shop/lessons', lessons, ({ id }) => id)
 
 describe.each(lessons)('$id', (lesson) => {
   const { id, chapter } = lesson
@@ -60,7 +60,7 @@ describe.each(lessons)('$id', (lesson) => {
     expect(await playOnCheckpoints(answer)).toEqual({ isDone: true, failed: [] })
   })
 
-  if (!triedFromAllSides.includes(lesson)) return
+  if (!sampledLessons.includes(lesson)) return
 
   it.each([...right.keys()])('is solved by the right answer %i of another shape', async (at) => {
     expect(right.length).toBeGreaterThanOrEqual(2)

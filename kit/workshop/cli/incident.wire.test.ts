@@ -147,7 +147,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toContain('Solved')
   })
 
-  it.each(further.filter((id) => id === WITH_CODE))('lets the player mend a component in %s', async (id) => {
+  it.each(further.filter((id) => id === WITH_CODE))('lets the player fix a component in %s', async (id) => {
     await open(id, 'soft-taint')
     const copy = (await succeed('incident code kube-scheduler')).match(/runs: (.*)/)![1]!
     const file = join(folder, copy, 'filters/taints.ts')

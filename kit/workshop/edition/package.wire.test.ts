@@ -142,7 +142,8 @@ describe.each(sample('edition/package', FORMS, ({ form }) => form))('the package
   it('takes new tests into the workshop, and leaves the work as it is', async () => {
     const read = (path: string) => readFileSync(join(workshop, 'labs/03-scheduler', path), 'utf8')
     const test = read('tests/step-1-queue.test.ts')
-    const work = read('src/queue.ts')
+    const work = readFileSync(join(root, 'solutions/03-scheduler/queue.ts'), 'utf8')
+    writeFileSync(join(workshop, 'labs/03-scheduler/src/queue.ts'), work)
     // As if an older version had been handed out. A file that differs from this record is the learner's change, and stays.
     const path = 'labs/03-scheduler/tests/step-1-queue.test.ts'
     const older = '// An older version\n'

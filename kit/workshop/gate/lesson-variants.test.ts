@@ -1,5 +1,5 @@
 /** What a task demands, its own lesson checks. */
-import { setMaxListeners } from 'node:events'
+import { EventEmitter, setMaxListeners } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -9,7 +9,9 @@ import { sample } from '#testing/sampling.ts'
 import { checkVariants } from './lesson-variants.ts'
 
 // A variant may wait on its signal once for each pod. Node would warn of a leak.
+const { defaultMaxListeners } = EventEmitter
 setMaxListeners(0)
+afterAll(() => setMaxListeners(defaultMaxListeners))
 
 // Only inside the kit do imports such as `#kit/…` work.
 mkdirSync(join(root, '.lab'), { recursive: true })
