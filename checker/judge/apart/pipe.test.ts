@@ -15,3 +15,12 @@ it('answers a judge, but does not wait for one that has ended', NEEDS_PIPES, ({ 
   judge.close()
   expect(() => sendAnswer(folder, 'too late\n')).toThrow('EPIPE')
 })
+
+it('tells a submission that its judge has ended before it has started', NEEDS_PIPES, ({ onTestFinished }) => {
+  const folder = makePipes(tmpdir())
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  openPipe(folder, 'judge').close()
+  const submission = openPipe(folder, 'submission')
+  onTestFinished(() => submission.close())
+  expect(submission.receive()).toBeUndefined()
+})

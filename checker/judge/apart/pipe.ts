@@ -31,13 +31,26 @@ export function makePipes(inside: string): string {
   return folder
 }
 
+/**
+ * Opening one end of a named pipe blocks until the other end is open. If the judge has ended, as after Ctrl-C, that would
+ * be forever. So this holds both ends for a moment.
+ */
+function openWithoutWaiting(path: string, flags: number): number {
+  const bothEnds = openSync(path, constants.O_RDWR)
+  try {
+    return openSync(path, flags)
+  } finally {
+    closeSync(bothEnds)
+  }
+}
+
 /** @param maxBytes the limit for a line, which the judge sets for submissions */
 export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes = Number.POSITIVE_INFINITY): Pipe {
   const [incoming, outgoing] = side === 'judge' ? [TO_JUDGE, TO_SUBMISSION] : [TO_SUBMISSION, TO_JUDGE]
-  // The judge opens both for reading and writing, which does not block. The submission sees the end of the file when the judge has ended.
+  // The judge opens both first, for reading and writing. The submission sees the end of the file when the judge has ended.
   const flags = side === 'judge' ? [constants.O_RDWR, constants.O_RDWR] : [constants.O_RDONLY, constants.O_WRONLY]
-  const input = openSync(join(folder, incoming), flags[0]!)
-  const output = openSync(join(folder, outgoing), flags[1]!)
+  const input = openWithoutWaiting(join(folder, incoming), flags[0]!)
+  const output = openWithoutWaiting(join(folder, outgoing), flags[1]!)
   const chunk = Buffer.alloc(CHUNK_BYTES)
   let rest: Buffer = Buffer.alloc(0)
   let closed = false
@@ -85,11 +98,7 @@ export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes 
 
 /** Sends one text to a judge that has opened its pipe already. Throws if the judge has ended, as after Ctrl-C. */
 export function sendAnswer(folder: string, text: string): void {
-  const path = join(folder, TO_JUDGE)
-  // Without any reader, opening a pipe for writing would block forever.
-  const reader = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
-  const output = openSync(path, constants.O_WRONLY)
-  closeSync(reader)
+  const output = openWithoutWaiting(join(folder, TO_JUDGE), constants.O_WRONLY)
   try {
     writeFileSync(output, text)
   } finally {
