@@ -45,9 +45,9 @@ export function describeStep(outcome: StepOutcome): JudgedStep | NoSandbox {
   }
 }
 
-/** The error of Node if a sandbox without control groups has no memory left for a buffer. */
+/** The errors of V8, and of Node from 24 on, if a sandbox without control groups has no memory left for a buffer. */
 function isOutOfMemory(failure: TestFailure | undefined): boolean {
-  return failure?.message.includes('Array buffer allocation failed') ?? false
+  return /Array buffer allocation failed|Failed to allocate memory/.test(failure?.message ?? '')
 }
 
 /** A test is also skipped if a hook before it fails. That one counts, because the code is at fault. */

@@ -95,6 +95,17 @@ return started === 80 ? ${RIGHT} : ${WRONG}`,
       status: 'memory',
     },
     {
+      // Most versions of Node end the process here, instead of throwing an error.
+      name: 'takes much memory for texts',
+      text: answering(
+        `const held = []
+const text = 'x'.repeat(10_000_000)
+for (let n = 0; n < 30; n++) held.push(new TextEncoder().encode(text))
+return ${RIGHT}`,
+      ),
+      status: 'memory',
+    },
+    {
       name: 'fills the disk',
       text: answering(
         `for (let n = 0; n < 3; n++) fs.writeFileSync('/tmp/' + n, Buffer.alloc(8_000_000, 1))\nreturn ${RIGHT}`,

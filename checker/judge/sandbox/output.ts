@@ -3,8 +3,8 @@ import type { ChildProcess } from 'node:child_process'
 import type { SandboxEnd } from './sandbox.ts'
 
 const KEPT_OUTPUT = 4_000
-/** Node's last words when its heap is full. */
-const HEAP_IS_FULL = /JavaScript heap out of memory|Reached heap limit/
+/** Node's last words when its heap is full, or when the system gives it no more memory. */
+const OUT_OF_MEMORY = /(JavaScript heap|process) out of memory|Reached heap limit/
 
 export class LastOutput {
   #kept = ''
@@ -15,7 +15,7 @@ export class LastOutput {
 
   /** @param outOfMemory the kernel ended it for want of memory */
   end(outOfMemory = false): SandboxEnd {
-    if (outOfMemory || HEAP_IS_FULL.test(this.#kept)) return { by: 'memory', output: 'it used up its memory' }
+    if (outOfMemory || OUT_OF_MEMORY.test(this.#kept)) return { by: 'memory', output: 'it used up its memory' }
     return { by: 'exit', output: this.#kept }
   }
 }
