@@ -55,7 +55,8 @@ export const SAMPLES = {
   'cli/incident.wire': { cases: 'further incidents', only: ['endless-drain'] },
   // Only the run with a git URL also installs the packages of a new workshop.
   'edition/package': { cases: 'ways to install', only: ['a tarball'] },
-  'cli/node-versions': { cases: 'versions of Node.js', only: ['24'] },
+  // CI runs the other slow tests on Node 24.
+  'cli/node-versions': { cases: 'versions of Node.js', only: ['20'] },
 } as const satisfies Record<string, Sample>
 
 /** Each of these files needs a minute or more. A sampled run leaves them out altogether. */

@@ -16,12 +16,12 @@ afterEach(() => void vi.unstubAllEnvs())
 afterAll(() => rmSync(folder, { recursive: true }))
 
 it('keeps all cases unless the run is sampled', () => {
-  expect(sample('cli/node-versions', [22, 24, 26])).toEqual([22, 24, 26])
+  expect(sample('cli/node-versions', [20, 22, 26])).toEqual([20, 22, 26])
 })
 
 it('keeps the named cases, or the first of each group, and says what it has left out', () => {
   beginSampling(log)
-  expect(sample('cli/node-versions', [22, 24, 26])).toEqual([24])
+  expect(sample('cli/node-versions', [20, 22, 26])).toEqual([20])
   expect(sample('incidents/causes', ['a', 'b', 'c', 'd'])).toEqual(['a'])
   expect(sample('incidents/causes', ['e', 'f', 'g'])).toEqual(['e'])
   expect(describeLeftOut(log).split('\n').slice(1)).toEqual([
@@ -32,7 +32,7 @@ it('keeps the named cases, or the first of each group, and says what it has left
 
 it('refuses a sample that names a case that is gone', () => {
   beginSampling(log)
-  expect(() => sample('cli/node-versions', [22, 26])).toThrow('has no case "24"')
+  expect(() => sample('cli/node-versions', [22, 26])).toThrow('has no case "20"')
 })
 
 it('calls each sweep by a word that selects its one test file, which takes the sample', () => {

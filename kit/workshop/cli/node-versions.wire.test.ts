@@ -17,7 +17,7 @@ const program = `node-${process.platform}-${process.arch}`
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
 
-describe.each(sample('cli/node-versions', [22, 24, 26]))('Node %i', (version) => {
+describe.each(sample('cli/node-versions', [20, 22, 24, 26]))('Node %i', (version) => {
   const name = `node-${version}`
   let folder: string
   const start = (...args: string[]) =>
@@ -56,8 +56,7 @@ describe.each(sample('cli/node-versions', [22, 24, 26]))('Node %i', (version) =>
     expect(stdout).toContain('10 of 10')
   })
 
-  // One other version is enough: the run takes some seconds.
-  if (version === 24)
+  if (version !== Number.parseInt(process.versions.node, 10))
     it('makes the same writes in a simulated cluster', async () => {
       const script = `
         import { readFileSync } from 'node:fs'

@@ -92,7 +92,7 @@ async function runSlowTests(): Promise<number> {
   const { exitCode } = await $({
     stdio: 'inherit',
     nothrow: true,
-  })`${process.execPath} ${start} test --project ${'slow*'}`
+  })`${process.execPath} ${start} test --slow`
   return exitCode ?? 1
 }
 

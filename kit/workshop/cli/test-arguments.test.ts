@@ -12,6 +12,14 @@ it.each(['--all', '--sampled', '--quick'])('the word after %s chooses the files'
   expect(parseTestArguments([flag, 'taints']).filter).toEqual(['taints'])
 })
 
+it.each(['--slow', '--slow --sampled', '--all --slow'])('%s chooses all slow tests', (words) => {
+  expect(parseTestArguments(words.split(' '))).toMatchObject({ isSlow: true, isWhole: true })
+})
+
+it.each(['taints', '--quick', '--bail=1'])('--slow is refused together with %s', (word) => {
+  expect(() => parseTestArguments(['--slow', word])).toThrow('--slow runs all slow tests')
+})
+
 it.each(['--lab', '--steps', '--all=taints', '--'])('%s is refused', (flag) => {
   expect(describeUnknownFlag([flag, '3'])).toContain(`Unknown option '${flag}'`)
 })

@@ -3,7 +3,7 @@
  * the next word as its value. Without that word, every test would run.
  */
 
-export const OWN_FLAGS = ['--quick', '--sampled', '--all']
+export const OWN_FLAGS = ['--quick', '--sampled', '--all', '--slow']
 
 /** Vitest may not be installed yet, so its flags are listed here. A test compares them with its help. */
 export const VITEST_FLAGS = `

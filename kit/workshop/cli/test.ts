@@ -8,8 +8,8 @@
  * `npm test -- --step 5.4` checks one step: its stub, guide, tests, mutants, demo, figures and puzzle, and the work that
  * learners did on earlier releases.
  *
- * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with
- * `npm run soak -- tests`, or when you name one of them.
+ * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with --slow, or
+ * when you name one of them.
  *
  * With --sampled, it runs nearly the same files as with --all, or those that you name. A test with many cases then runs
  * only the sample that `kit/testing/samples.ts` lists, and the run says what it has left out. CI does this.
@@ -52,13 +52,15 @@ export async function main(args: string[]): Promise<number> {
   if (args.some(isStepFlag)) return reportCounts(await runStep(args))
 
   const chosen = parseTestArguments(args)
-  const { isAll, isSampled } = chosen
+  const { isAll, isSampled, isSlow, isWhole } = chosen
   const samplesLog = join(runFolder, 'samples')
   if (isSampled) beginSampling(samplesLog)
 
-  const withSlow = args.length === 1 && (isAll || isSampled)
-  const runs = args.length === 0 || withSlow ? await runUsual(withSlow) : [await runChosen(chosen)]
-  if (withSlow) runs.push(await runProject('slow*', reportProgress('Slow tests', console.log)))
+  const withSlow = isWhole && (isAll || isSampled || isSlow)
+  const runs: Vitest[] = []
+  if (!isWhole) runs.push(await runChosen(chosen))
+  else if (!isSlow) runs.push(...(await runUsual()))
+  if (withSlow) runs.push(await runSlow())
   const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
   if (withSlow) console.log(describeSlowest(modules))
   if (isSampled) console.log(describeLeftOut(samplesLog))
@@ -142,12 +144,17 @@ function runProject(project: string, progress: Reporter): Promise<Vitest> {
  * Three Vitests run side by side. The tests that replace modules need no tools, so they begin while those are
  * installed. Tests with Docker run one at a time and mostly wait for containers.
  */
-async function runUsual(isBeforeSlowTests: boolean): Promise<Vitest[]> {
+async function runUsual(): Promise<Vitest[]> {
   const files = await findTestFiles([], ['alone', 'docker', 'shared'])
   const progress = reportProgress('Tests', console.log, files.length)
   const alone = runProject('alone', progress)
-  await prepareTools(isBeforeSlowTests ? 'all' : files, console.error)
+  await prepareTools(files, console.error)
   return Promise.all([alone, runProject('docker', progress), runProject('shared', progress)])
+}
+
+async function runSlow(): Promise<Vitest> {
+  await prepareTools('all', console.error)
+  return runProject('slow*', reportProgress('Slow tests', console.log))
 }
 
 function count(modules: readonly TestModule[]): { passed: number; failed: number; skipped: number } {
