@@ -96,7 +96,7 @@ return started === 80 ? ${RIGHT} : ${WRONG}`,
     },
     {
       // Most versions of Node end the process here, instead of throwing an error.
-      name: 'takes much memory for texts',
+      name: 'takes much memory for encoded strings',
       text: answering(
         `const held = []
 const text = 'x'.repeat(10_000_000)

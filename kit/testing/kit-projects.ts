@@ -11,6 +11,7 @@ import { LITTER } from '#kit/system/litter.ts'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 import { FILES_LEFT_OUT } from './samples.ts'
+import { keptTestsPattern } from './sampling.ts'
 import { alone, docker, everything, LONG, LONGEST, slow, slowInstalls, slowPages, slowShared } from './test-lists.ts'
 
 /** The longest first, so that no CPU waits at the end. */
@@ -58,6 +59,7 @@ export function withKitTests(
         ...(process.env.TEST_SAMPLES_LOG ? FILES_LEFT_OUT : []),
         ...ownLabs.map(({ name }) => `labs/${name}/tests/**`),
       ],
+      ...(process.env.TEST_SAMPLES_LOG && { testNamePattern: keptTestsPattern() }),
       pool: 'forks',
       execArgv: [...SHORT_RUN_FLAGS],
       sequence: { sequencer: LongestFirst },

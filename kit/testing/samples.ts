@@ -18,7 +18,7 @@ export const SAMPLES = {
   'etcd/soak.test': { cases: 'ranges of seeds', first: 2 },
   'etcd/soak-mutants': { cases: 'mutants', first: 4 },
   'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
-  'gate/part-marks': { cases: 'steps', only: ['2.1', '4.2', '3.3'] },
+  'gate/part-marks': { cases: 'steps', only: ['2.1', '3.3'] },
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] },
   'gate/released-steps': { cases: 'releases', only: NEWEST_AND_OLDEST_RELEASE },
   'gate/released-work': { cases: 'releases', only: NEWEST_AND_OLDEST_RELEASE },
@@ -47,26 +47,75 @@ export const SAMPLES = {
   'guides/lab-6': { cases: 'sections', only: ['6.8 Check your work'] },
   'guides/chapters': { cases: 'chapters', only: ['02-apiserver/kubectl'] },
   'guides/page-terminal': { cases: 'sections', first: 3 },
-  'book/run-in-cluster': { cases: 'pages', only: ['read-3.8.html', 'lab-4.3.html', 'read-4.4.html', 'read-4.5.html'] },
+  'book/run-in-cluster': { cases: 'pages', only: ['read-3.8.html', 'lab-4.3.html'] },
+  'book/run-in-cluster.wire': { cases: 'pages with a second click', only: ['read-4.4.html'] },
   // For each chapter, these are a setting that meets its goal, and one that does not.
   'switches/replay': { cases: 'settings', first: 2 },
+  'switches/replay.test': { cases: 'other seeds', first: 1 },
   'incidents/causes': { cases: 'causes and attempts', first: 1 },
   'incidents/components/components': { cases: 'causes', first: 1 },
   'cli/incident.wire': { cases: 'further incidents', only: ['endless-drain'] },
   // Only the run with a git URL also installs the packages of a new workshop.
   'edition/package': { cases: 'ways to install', only: ['a tarball'] },
-  // CI runs the other slow tests on Node 24.
+  // The oldest version, because `.ci/run` runs the other slow tests on a newer one if it can.
   'cli/node-versions': { cases: 'versions of Node.js', only: ['20'] },
 } as const satisfies Record<string, Sample>
 
-/** Each of these files needs a minute or more. A sampled run leaves them out altogether. */
+/** Each of these files needs about a minute, or more. A sampled run leaves them out altogether. */
 export const FILES_LEFT_OUT: readonly string[] = [
   'checker/cluster/grade-on-cluster.docker.test.ts',
+  'kit/cluster/tests/dual-stack.docker.test.ts',
+  'kit/cluster/tests/engine-restart.docker.test.ts',
   'kit/cluster/tests/public-apps.docker.test.ts',
   'kit/cluster/tests/sleep.wire.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
   'kit/verification/simulation/engines.wire.test.ts',
   'kit/verification/simulation/examples.wire.test.ts',
+  'kit/verification/soak/cluster.wire.test.ts',
 ]
+
+/**
+ * The titles of long tests that a sampled run skips, while the rest of their file runs. No other test may depend on
+ * them. Tests of sandboxes, of permissions and of released data do not belong here.
+ */
+export const TESTS_LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
+  'checker/grade/partial-credit.test.ts': [
+    'lets a function that ends its process cost neither the other parts, nor a step that calls it',
+  ],
+  'checker/same-verdict.test.ts': [
+    'name the function of an extension that makes a right step fail',
+    'give no silent 0 for a syntax error in the file of another step that exports a helper',
+    'both pass a step beside a deleted extension, and with an unused draft that assigns to a constant',
+  ],
+  'kit/cluster/tests/examples.docker.test.ts': [
+    'a Job shares the work of a queue among its pods',
+    'an autoscaler follows the load of a web server',
+  ],
+  'kit/pages/cluster/page.wire.test.ts': [
+    'lets the last card of the tour wait until the pods of the failed node are replaced',
+    'runs every example that it offers, starts the Job of a CronJob, and collects an orphaned pod',
+    'sums up many pods',
+  ],
+  'kit/pages/editor/browsers.wire.test.ts': ['runs all snippets of the guides'],
+  'kit/pages/incidents/page.wire.test.ts': [
+    'applies the file of the editor in a ticket, keeps it, and tells the second half',
+  ],
+  'kit/pages/lessons/page.wire.test.ts': [
+    'names a missing await in code that passes, leads to its line, and shows what the code prints',
+  ],
+  'kit/pages/shop/page.wire.test.ts': ['plays a fault on a click, beside the code of before'],
+  // CI runs these under Wine, and `.ci/portable` runs them on each system.
+  'kit/verification/first-day.wire.test.ts': [
+    'passes a shop lesson',
+    'solves an incident',
+    'starts a cluster, rolls out a Deployment, kills a component, and stops the cluster',
+  ],
+  'kit/workshop/cli/incident.wire.test.ts': ['lets the player fix a copy of the scheduler'],
+  'kit/workshop/cli/lesson.wire.test.ts': [
+    'says if the code is the cause in a shop lesson, offers ours, and lets the lesson be skipped',
+  ],
+  'kit/workshop/edition/edition.wire.test.ts': ['gives full points for a right solution, and runs a cluster with it'],
+  'kit/workshop/edition/package.wire.test.ts': ['passes the tests in Vitest'],
+}
 
 export type Sweep = keyof typeof SAMPLES

@@ -4,11 +4,14 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { SAMPLES } from './samples.ts'
-import { beginSampling, describeLeftOut, sample } from './sampling.ts'
+import { SAMPLES, TESTS_LEFT_OUT } from './samples.ts'
+import { beginSampling, describeLeftOut, keptTestsPattern, sample } from './sampling.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'sampling-'))
 const log = join(folder, 'log')
+const tests = ['kit', 'checker', 'labs']
+  .flatMap((top) => listFiles(join(root, top), true).map((path) => `${top}/${path}`))
+  .filter((path) => path.endsWith('.test.ts'))
 
 // The run that this test is part of may be sampled itself.
 beforeEach(() => void vi.stubEnv('TEST_SAMPLES_LOG', undefined))
@@ -36,13 +39,22 @@ it('refuses a sample that names a case that is gone', () => {
 })
 
 it('calls each sweep by a word that selects its one test file, which takes the sample', () => {
-  const tests = ['kit', 'checker']
-    .flatMap((top) => listFiles(join(root, top), true).map((path) => `${top}/${path}`))
-    .filter((path) => path.endsWith('.test.ts'))
   for (const sweep of Object.keys(SAMPLES)) {
     const files = tests.filter((path) => path.includes(sweep))
     expect(files, sweep).toHaveLength(1)
     const call = sweep.startsWith('guides/lab-') ? 'testGuideCommands(' : `'${sweep}'`
     expect(readFileSync(join(root, files[0]!), 'utf8'), sweep).toContain(call)
+  }
+})
+
+it('skips each long test by a title that only its file has', () => {
+  const texts = new Map(tests.map((path) => [path, readFileSync(join(root, path), 'utf8')]))
+  for (const [file, titles] of Object.entries(TESTS_LEFT_OUT)) {
+    for (const title of titles) {
+      const files = tests.filter((path) => texts.get(path)!.includes(`${title}'`))
+      expect(files, title).toEqual([file])
+      expect(`a suite ${title}`).not.toMatch(keptTestsPattern())
+      expect(`a suite ${title} again`).toMatch(keptTestsPattern())
+    }
   }
 })

@@ -5,7 +5,7 @@
  * a line to it.
  */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
-import { SAMPLES, type Sample, type Sweep } from './samples.ts'
+import { SAMPLES, type Sample, type Sweep, TESTS_LEFT_OUT } from './samples.ts'
 
 interface Choice {
   readonly sweep: Sweep
@@ -38,6 +38,12 @@ export function sample<Case>(sweep: Sweep, cases: readonly Case[], nameOf: (each
   const choice: Choice = { sweep, kept: kept.map(nameOf), leftOut: leftOut.map(nameOf) }
   appendFileSync(logFile, `${JSON.stringify(choice)}\n`)
   return kept
+}
+
+/** Matches the full name of each test that a sampled run keeps. Such a name ends with the test's title. */
+export function keptTestsPattern(): RegExp {
+  const titles = Object.values(TESTS_LEFT_OUT).flat()
+  return new RegExp(`^(?!.*(${titles.join('|')})$)`)
 }
 
 /** A line for each sweep that has run. */

@@ -1,6 +1,6 @@
 /**
  * Which test files run together, and which are slow. `kit-projects.ts` makes a Vitest project of each group.
- * `samples.ts` lists the slow tests of which CI runs only a sample.
+ * `samples.ts` lists what CI leaves out of the slow tests.
  */
 
 export const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']

@@ -16,7 +16,7 @@ it('answers a judge, but does not wait for one that has ended', NEEDS_PIPES, ({ 
   expect(() => sendAnswer(folder, 'too late\n')).toThrow('EPIPE')
 })
 
-it('tells a submission that its judge has ended before it has started', NEEDS_PIPES, ({ onTestFinished }) => {
+it('does not let a submission wait for a judge that has ended already', NEEDS_PIPES, ({ onTestFinished }) => {
   const folder = makePipes(tmpdir())
   onTestFinished(() => rmSync(folder, { recursive: true }))
   openPipe(folder, 'judge').close()

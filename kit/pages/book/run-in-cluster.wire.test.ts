@@ -80,7 +80,9 @@ describeWith(['chromium'], 'Run in the cluster', () => {
     expect(site.problems).toEqual([])
   })
 
-  it.each(['read-4.4.html', 'lab-4.4.html'])('prints the same revisions at a second click in %s', async (name) => {
+  const clickedTwice = sample('book/run-in-cluster.wire', ['read-4.4.html', 'lab-4.4.html'])
+
+  it.each(clickedTwice)('prints the same revisions at a second click in %s', async (name) => {
     const { page } = site
     await site.open(name)
     for (let click = 0; click < 2; click++) {

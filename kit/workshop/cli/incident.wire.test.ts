@@ -15,8 +15,6 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 
-/** In this incident, the player repairs a copy of the scheduler. */
-const WITH_CODE = 'room-to-spare'
 const FUNCTIONS = `incident() { "$NODE" "$START" incident "$@"; }
 etcdctl() { incident etcdctl "$@"; }
 `
@@ -137,9 +135,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
-  const further = sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday', WITH_CODE])
-
-  it.each(further.filter((id) => id !== WITH_CODE))('plays %s', async (id) => {
+  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday']))('plays %s', async (id) => {
     const { repair, scenario } = await open(id)
     writeFileSync(join(folder, 'shop.yaml'), scenario.debrief.manifest ?? '')
     // People need longer between two commands than a script does.
@@ -147,8 +143,8 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toContain('Solved')
   })
 
-  it.each(further.filter((id) => id === WITH_CODE))('lets the player fix a component in %s', async (id) => {
-    await open(id, 'soft-taint')
+  it('lets the player fix a copy of the scheduler', async () => {
+    await open('room-to-spare', 'soft-taint')
     const copy = (await succeed('incident code kube-scheduler')).match(/runs: (.*)/)![1]!
     const file = join(folder, copy, 'filters/taints.ts')
     expect(await succeed('kubectl get pods')).toContain('Pending')

@@ -1,4 +1,4 @@
-/** The kit on the Node versions that it supports, beside the one that runs this test. npm installs them in a folder of their own. */
+/** The kit on the Node versions that it supports. npm installs them in a folder of their own. */
 
 import { execFile } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
@@ -56,21 +56,21 @@ describe.each(sample('cli/node-versions', [20, 22, 24, 26]))('Node %i', (version
     expect(stdout).toContain('10 of 10')
   })
 
-  if (version !== Number.parseInt(process.versions.node, 10))
-    it('makes the same writes in a simulated cluster', async () => {
-      const script = `
+  it('makes the same writes in a simulated cluster', async ({ skip }) => {
+    skip(version === Number.parseInt(process.versions.node, 10), 'it would compare a version of Node with itself')
+    const script = `
         import { readFileSync } from 'node:fs'
         import { run } from '#verification/simulation/fixed-run.ts'
         console.log(await run(readFileSync('kit/examples/hello.yaml', 'utf8')))`
-      const args = ['--import', './kit/loading/register.mjs', '--input-type=module', '--eval', script]
-      const play = async (node: string) => (await run(node, args, { cwd: root })).stdout
-      const [here, there] = await Promise.all([
-        play(process.execPath),
-        play(join(folder, 'node_modules', program, 'bin/node')),
-      ])
-      expect(here).toMatch(/quick: \d+ writes, [0-9a-f]{64}.*raft: /s)
-      expect(there).toBe(here)
-    })
+    const args = ['--import', './kit/loading/register.mjs', '--input-type=module', '--eval', script]
+    const play = async (node: string) => (await run(node, args, { cwd: root })).stdout
+    const [here, there] = await Promise.all([
+      play(process.execPath),
+      play(join(folder, 'node_modules', program, 'bin/node')),
+    ])
+    expect(here).toMatch(/quick: \d+ writes, [0-9a-f]{64}.*raft: /s)
+    expect(there).toBe(here)
+  })
 
   it('runs a cluster', async () => {
     const small = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']

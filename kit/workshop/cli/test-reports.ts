@@ -1,5 +1,6 @@
 /** What a whole run of `npm test` prints: its progress, each failure at once, the skips, and the slowest files. */
 import type { Reporter, TestCase, TestModule } from 'vitest/node'
+import { TESTS_LEFT_OUT } from '#testing/samples.ts'
 
 type TestError = ReturnType<TestModule['errors']>[number]
 
@@ -91,6 +92,9 @@ export function describeSkips(modules: readonly TestModule[]): string[] {
 function causesOfSkip(test: TestCase): string[] {
   const { lacks } = test.meta()
   if (lacks) return lacks.split(' and ').map((missing) => `missing: ${missing}`)
+  if (process.env.TEST_SAMPLES_LOG && TESTS_LEFT_OUT[test.module.relativeModuleId]?.includes(test.name)) {
+    return ['too long for --sampled; kit/testing/samples.ts lists them']
+  }
   const result = test.result()
   if (result.state === 'skipped' && result.note) return [result.note]
   return [test.options.mode === 'run' ? 'a hook has failed' : 'not chosen, or not meant for this system']

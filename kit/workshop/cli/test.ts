@@ -12,7 +12,8 @@
  * when you name one of them.
  *
  * With --sampled, it runs nearly the same files as with --all, or those that you name. A test with many cases then runs
- * only the sample that `kit/testing/samples.ts` lists, and the run says what it has left out. CI does this.
+ * only the sample that `kit/testing/samples.ts` lists, and some long tests are skipped. The run says what it has left
+ * out. CI does this.
  *
  * It also takes the flags of Vitest, such as -t for the title of a test.
  *

@@ -7,7 +7,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { playRun, STORIES } from './record.ts'
 
-const OTHER_SEEDS = [2, 3]
+const OTHER_SEEDS = sample('switches/replay.test', [2, 3])
 
 describe.each(Object.entries(STORIES))('the chapter on %s', { timeout: 600_000 }, (id, story) => {
   const { runs } = readRecording(repositoryRoot, fileInLastPart(id))
