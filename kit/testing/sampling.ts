@@ -43,7 +43,8 @@ export function sample<Case>(sweep: Sweep, cases: readonly Case[], nameOf: (each
 /** Matches the full name of each test that a sampled run keeps. Such a name ends with the test's title. */
 export function keptTestsPattern(): RegExp {
   const titles = Object.values(TESTS_LEFT_OUT).flat()
-  return new RegExp(`^(?!.*(${titles.join('|')})$)`)
+  const escaped = titles.map((title) => title.replace(/[^\w ]/g, '\\$&'))
+  return new RegExp(`^(?!.*(${escaped.join('|')})$)`)
 }
 
 /** A line for each sweep that has run. */

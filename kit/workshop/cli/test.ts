@@ -1,6 +1,6 @@
 /**
- * `npm test [-- [--quick | --sampled | --all] <file or word> …]`: tests the kit itself: our solutions of all labs, the
- * tools, the course material, and the cluster with Docker. To test your own code, use `npm run lab`.
+ * `npm test [-- [--quick | --slow | --sampled | --all] <file or word> …]`: tests the kit itself: our solutions of all
+ * labs, the tools, the course material, and the cluster with Docker. To test your own code, use `npm run lab`.
  *
  * With --quick it takes less than a minute and needs nothing but Node.js. It runs the labs' unit tests, and checks the
  * stubs and the guides.
