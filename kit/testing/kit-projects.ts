@@ -77,7 +77,6 @@ export function withKitTests(
           test: {
             name: 'alone',
             include: alone,
-            exclude: slow,
             maxWorkers: availableParallelism(),
             sequence: { groupOrder: 4 },
           },
@@ -97,6 +96,7 @@ export function withKitTests(
         {
           extends: true,
           test: {
+            ...byNode,
             name: 'slow',
             include: slow,
             maxWorkers: slowWorkers,

@@ -4,10 +4,11 @@
  */
 
 export const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
-/** Each of these gets its own process, because it replaces modules. */
+/** These replace modules with `vi.mock`. So each gets its own process, in which Vite loads the modules. */
 export const alone = [
   'kit/workshop/gate/windows.test.ts',
   'kit/verification/*/interrupted-*.test.ts',
+  'kit/verification/soak/simulation-report.test.ts',
   'kit/cluster/programs/small-program.test.ts',
   'kit/workshop/cli/checker/classes/*.test.ts',
 ]
@@ -31,7 +32,7 @@ export const slow = [
   'kit/verification/guides/*.docker.test.ts',
   'kit/verification/kubelet/{containerd,private-images,volume-walls}.docker.test.ts',
   'kit/verification/released/later-day.wire.test.ts',
-  'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
+  'kit/verification/soak/{cluster.wire,soak}.test.ts',
   'kit/workshop/cli/{first-step,green-parts}.test.ts',
   'kit/workshop/cli/{harm,keep-work,stuck}.test.ts',
   'kit/workshop/gate/{mutants,green-run,part-marks,released-steps,released-work}.test.ts',
