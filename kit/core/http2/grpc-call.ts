@@ -78,7 +78,8 @@ export class ClientCall implements RequestListener {
   }
 
   #waitUntil(timeMs: number): void {
-    if (timeMs < Number.POSITIVE_INFINITY) this.#timer = setTimeout(() => this.#timeOut(), timeMs - Date.now())
+    const delayMs = Math.max(0, timeMs - Date.now())
+    if (delayMs < Number.POSITIVE_INFINITY) this.#timer = setTimeout(() => this.#timeOut(), delayMs)
   }
 
   #timeOut(): void {

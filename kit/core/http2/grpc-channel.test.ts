@@ -115,6 +115,15 @@ describe('a gRPC channel', () => {
       expect(failure).toMatchObject({ code: 'DEADLINE_EXCEEDED', definite: false })
     })
 
+    it('sets no negative timer for a deadline in the past, because newer versions of Node print a warning', async () => {
+      const setTimer = vi.spyOn(globalThis, 'setTimeout')
+      const failure = failureOf('/silence', Date.now() - 1_000)
+      const delays = setTimer.mock.calls.map(([, delayMs]) => delayMs ?? 0)
+      setTimer.mockRestore()
+      await failure
+      expect(Math.min(...delays)).toBe(0)
+    })
+
     it('reports an unknown outcome if the connection broke, and connects again for the next call', async () => {
       expect(await failureOf('/drop')).toMatchObject({ code: 'UNAVAILABLE', definite: false })
       expect((await channel.call('/echo', Buffer.from('again'), SOON())).toString()).toBe('again')
