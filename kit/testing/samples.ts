@@ -11,7 +11,7 @@ export type Sample = { readonly cases: string } & (
 )
 
 const ONE_STEP_OF_EACH_LAB = ['1.2', '2.4', '3.4', '4.3', '5.2', '6.2']
-const NEWEST_AND_OLDEST_RELEASE = ['2ad227ea', '7e68a58']
+const NEWEST_AND_OLDEST_RELEASE = ['9e4acb12', '7e68a58']
 
 export const SAMPLES = {
   'soak/simulation.test': { cases: 'seeds', first: 3 },
