@@ -56,6 +56,8 @@ export interface Journal {
 
 /** A transaction that the API server has sent to etcd. */
 interface Intent {
+  /** It succeeds only while the key has this revision, or with 0, while the key does not exist. */
+  readonly modRevision: number
   readonly value: string | undefined
   readonly request: SentRequest | undefined
   readonly cause: number | undefined
@@ -80,6 +82,7 @@ export class Recorder implements Journal {
   readonly #intents = new Map<string, Intent[]>()
   /** By the kind's place in etcd, and then by "namespace/name". */
   readonly #stored = new Map<string, Map<string, Stored<ApiObject>>>()
+  readonly #revisionOfKey = new Map<string, number>()
   readonly #revisionOfUid = new Map<string, number>()
   readonly #byRevision = new Map<number, Write>()
 
@@ -115,21 +118,28 @@ export class Recorder implements Journal {
   }
 
   /** Remembers who is behind a transaction. Returns a function to call if etcd refuses it. */
-  expect({ compare: { key }, success }: TxnRequest): () => void {
+  expect({ compare: { key, modRevision }, success }: TxnRequest): () => void {
     const { request, cause } = this.#loop.origin ?? {}
-    const intent = { value: 'put' in success ? success.put.value : undefined, request, cause }
+    const intent = { modRevision, value: 'put' in success ? success.put.value : undefined, request, cause }
     this.#intents.set(key, [...(this.#intents.get(key) ?? []).slice(-MAX_INTENTS), intent])
     return () => void this.#takeIntent(key, (other) => other === intent)
   }
 
   record({ key, value, modRevision: revision }: KeyValueEvent): void {
-    const intent = this.#takeIntent(key, (each) => each.value === value)
+    // All deletions have the same value, so only the revision tells this one from an earlier one that was lost.
+    const previous = this.#revisionOfKey.get(key) ?? 0
+    const intent = this.#takeIntent(key, (each) => each.value === value && each.modRevision === previous)
     const { by = intent || value ? 'kube-apiserver' : 'etcd', controller } = intent?.request ?? {}
     const atMs = this.#loop.elapsedMs
     this.#hash.update(`${atMs} ${by} ${revision} ${key} ${value}\n`)
 
-    if (value === undefined) this.values.delete(key)
-    else this.values.set(key, value)
+    if (value === undefined) {
+      this.values.delete(key)
+      this.#revisionOfKey.delete(key)
+    } else {
+      this.values.set(key, value)
+      this.#revisionOfKey.set(key, revision)
+    }
     const after = value === undefined ? undefined : (JSON.parse(value) as Stored<ApiObject>)
     const [first = '', second] = key.slice(REGISTRY.length).split('/', 2)
     const row = this.#kinds.get(first) ?? this.#kinds.get(`${first}/${second}`)
