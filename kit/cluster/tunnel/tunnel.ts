@@ -12,6 +12,7 @@ import { type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:
 import { Duplex, PassThrough } from 'node:stream'
 import type Dockerode from 'dockerode'
 import { attachTo } from '#kubelet/given/docker/docker-client.ts'
+import { withinLimit } from '../engine/time-limit.ts'
 
 /** The exit code, or the signal that has ended the program. */
 export type ProgramEnd = readonly [code: number | null, signal: NodeJS.Signals | null]
@@ -39,6 +40,9 @@ export interface Tunnel {
 /** "kill -1" ends all processes but the shell. */
 const RUN_AGENT = 'node --input-type=module --eval "$1"; kill -9 -1 2>/dev/null; shift; exec "$@"'
 const PING_EVERY_MS = 5_000
+/** How long the last errors of a container that has exited may take to arrive. */
+const LAST_OUTPUT_MS = 2_000
+const ANSWER_TIMEOUT_MS = 120_000
 const MAX_SESSION_MEMORY_MIB = 200
 const MAX_KEPT_ERRORS = 2_000
 
@@ -61,11 +65,21 @@ export async function openTunnel(docker: Dockerode, options: Dockerode.Container
     // No sequence of bytes may mean "detach".
     const socket = await attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
     await container.start()
+    void closeAfterExit(container, socket)
     return speakWithAgent(docker, socket, remove)
   } catch (error) {
     await remove()
     throw error
   }
+}
+
+/** On Windows, Rancher Desktop and Podman end the connection in a way that Node does not notice. */
+async function closeAfterExit(container: Dockerode.Container, socket: Duplex): Promise<void> {
+  const hasExited = await container.wait().then(
+    () => true,
+    ({ statusCode }: { statusCode?: number }) => statusCode === 404,
+  )
+  if (hasExited) setTimeout(() => socket.destroy(), LAST_OUTPUT_MS).unref()
 }
 
 function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise<void>): Tunnel {
@@ -93,7 +107,11 @@ function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise
     const text = JSON.stringify(details, (_, value) => value ?? null)
     const stream = session.request({ ':method': 'POST', ':path': path, order: encodeURIComponent(text) })
     stream.on('error', () => {})
-    const [headers] = await Promise.race([once(stream, 'response'), once(stream, 'close')]).catch(() => [])
+    const answer = Promise.race([once(stream, 'response'), once(stream, 'close')]).catch(() => [])
+    const [headers] = await withinLimit(answer, ANSWER_TIMEOUT_MS, 'its container did not answer').catch((error) => {
+      stream.destroy()
+      throw error
+    })
     if (headers?.[':status'] === 200) return [stream, headers]
     stream.end().resume()
     throw headers ? new Error(decodeURIComponent(headers.reason)) : hasEnded()
