@@ -12,10 +12,9 @@ import { createWriteStream } from 'node:fs'
 import { createServer } from 'node:net'
 import { createInterface } from 'node:readline'
 import { pipeline } from 'node:stream'
-import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { ensurePrograms } from '#loading/programs.ts'
-import { isRootless } from '../engine/engine-place.ts'
+import { accessToEngine, REFUSAL, SOCKET_IN_CONTAINER } from '../host/engine-socket.ts'
 import { createFileCopier } from '../host/file-copier.ts'
 import { CHORES, choresFolderOf, hostFiles } from '../host/host-files.ts'
 import { HOST_IMAGE } from '../host/host-image.ts'
@@ -36,13 +35,6 @@ export interface HostContainer {
   follow(file: string): Promise<void>
 }
 
-export const REFUSAL =
-  'The components need a container that may use the Docker socket. Enhanced Container Isolation in Docker Desktop ' +
-  'forbids that. Ask your administrator, use another engine, or simulate the pods: npm start -- --runtime fake'
-
-const USUAL_SOCKET = '/var/run/docker.sock'
-/** In Debian, `/var/run` is a link. Docker 28.5 copies no files into a container that has a mount behind such a link. */
-export const SOCKET_IN_CONTAINER = '/run/docker.sock'
 const ENDED = 'The container of the components has ended, as it does when the Docker engine stops or restarts.'
 const PROGRESS = 'progress: '
 
@@ -104,16 +96,6 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
       tail.output.pipe(createWriteStream(file, { flags: 'a', mode: 0o600 }))
     },
   }
-}
-
-/** What a container needs to use its own engine. */
-export async function accessToEngine(docker: Dockerode): Promise<Dockerode.HostConfig> {
-  const { DOCKER_HOST = '', CLUSTER_ENGINE_SOCKET } = process.env
-  // A rootless engine on this Linux has its socket where we have it. Engines in virtual machines have the usual path.
-  const isOurPath = process.platform === 'linux' && DOCKER_HOST.startsWith('unix://') && (await isRootless(docker))
-  const source = CLUSTER_ENGINE_SOCKET || (isOurPath ? DOCKER_HOST.slice('unix://'.length) : USUAL_SOCKET)
-  // SELinux would forbid the socket.
-  return { Mounts: [{ Type: 'bind', Source: source, Target: SOCKET_IN_CONTAINER }], SecurityOpt: ['label=disable'] }
 }
 
 async function prepare({ report }: Boot, tunnel: Tunnel, command: readonly string[]): Promise<void> {

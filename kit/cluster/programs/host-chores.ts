@@ -66,7 +66,9 @@ async function checkMounts(volume: string): Promise<void> {
   if (exitCode !== 0) {
     throw new Error(
       `This Docker engine cannot mount ${folder}, a folder of its own volume, so pods would get empty volumes. ` +
-        'Use another engine, such as Docker Engine installed in WSL2, or simulate the pods: npm start -- --runtime fake',
+        "Probably its socket is a proxy that rewrites paths. Put the path of the engine's own socket into the " +
+        'environment variable CLUSTER_ENGINE_SOCKET. You can also use another engine, such as Docker Engine installed ' +
+        'in WSL2, or simulate the pods: npm start -- --runtime fake',
     )
   }
   writeFileSync(`${folder}/passed`, '')

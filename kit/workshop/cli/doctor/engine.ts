@@ -1,17 +1,15 @@
 /** The Docker engine: whether it answers, where the components will run, and what is in their way. */
 import { existsSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { accessToEngine, REFUSAL, SOCKET_IN_CONTAINER } from '#cluster/boot/host-container.ts'
 import { clusterDirectories } from '#cluster/data/cluster-directory.ts'
 import { defaultGateway, isEngineHere } from '#cluster/engine/engine-place.ts'
 import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/engine/ensure-docker-engine.ts'
-import { baseImage, HOST_IMAGE, hasHostImage } from '#cluster/host/host-image.ts'
+import { accessToEngine, problemWithSocket, REFUSAL } from '#cluster/host/engine-socket.ts'
+import { baseImage, hasHostImage } from '#cluster/host/host-image.ts'
 import { NODE_IMAGE } from '#cluster/images/recipes.ts'
-import { runInContainer } from '#cluster/images/run-in-container.ts'
 import { containerReachesHost, firewallWarning } from '#cluster/network/host-access.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
-import { describeError } from '#kit/contracts/log.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { disk, type Finding, rights } from './machine.ts'
 
@@ -77,17 +75,7 @@ async function hostContainer(docker: Dockerode): Promise<Finding> {
     const remedy = `The first npm start needs a network: it downloads ${baseImage()} and a few Debian packages. It also finds out whether this engine allows such a container.`
     return { what, verdict: 'limited', found: 'not tried yet', remedy }
   }
-  const command = [
-    'node',
-    '--eval',
-    `http.get({ socketPath: '${SOCKET_IN_CONTAINER}', path: '/_ping' }, () => process.exit())`,
-  ]
-  const problem = await runInContainer(docker, {
-    image: HOST_IMAGE,
-    command,
-    label: {},
-    access: await accessToEngine(docker),
-  }).then(({ exitCode }) => (exitCode === 0 ? undefined : 'The socket does not answer in a container.'), describeError)
+  const problem = await problemWithSocket(docker, await accessToEngine(docker))
   if (!problem) return { what, verdict: 'fine', found: 'may use the engine' }
   return { what, verdict: 'missing', found: 'may not use the engine', remedy: `${problem} ${REFUSAL}` }
 }
