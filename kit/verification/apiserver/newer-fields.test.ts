@@ -39,6 +39,11 @@ it('a newer value is refused', async () => {
 
 const POLICIES = 'admissionregistration.k8s.io/v1/validatingadmissionpolicies'
 const SERVICES = 'v1/namespaces/default/services'
+const AUTOSCALERS = 'autoscaling/v2/namespaces/default/horizontalpodautoscalers'
+const autoscalerWith = (fields: object) => ({
+  metadata: { name: 'x' },
+  spec: { scaleTargetRef: { kind: 'Deployment', name: 'x' }, maxReplicas: 2, ...fields },
+})
 const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }]
 const policyWith = (expression: string) => ({
   metadata: { name: 'x' },
@@ -56,6 +61,8 @@ it.each([
   ['a search name with a space', undefined, PODS, podSearching('shop example')],
   ['a Service named 7-socks', '1.34', SERVICES, serviceNamed('7-socks')],
   ['a Service named 7_socks', undefined, SERVICES, serviceNamed('7_socks')],
+  ['an autoscaler down to 0', '1.37', AUTOSCALERS, autoscalerWith({ minReplicas: 0 })],
+  ['an autoscaler down to -1', undefined, AUTOSCALERS, autoscalerWith({ minReplicas: -1 })],
   ['all with two variables', '1.33', POLICIES, policyWith("{'a': 1}.all(k, v, v > 0)")],
   ['isSemver', '1.34', POLICIES, policyWith("isSemver('1.2.3')")],
   ['sort', '1.35', POLICIES, policyWith('[2, 1].sort() == [1, 2]')],
@@ -64,6 +71,20 @@ it.each([
   const { code, warnings, object: status } = await handler.send('POST', `${path}?fieldValidation=Strict`, object)
   expect([400, 422]).toContain(code)
   expect(/needs Kubernetes (\S+)/.exec(warnings.join())?.[1], JSON.stringify(status)).toBe(version)
+})
+
+it.each([
+  ['status.terminatingReplicas', 'apps/v1/namespaces/default/deployments', { terminatingReplicas: 0 }],
+  ['status.observedGeneration', PODS, { observedGeneration: 1 }],
+  ['status.conditions[0].observedGeneration', PODS, { conditions: [{ type: 'Ready', observedGeneration: 1 }] }],
+])('an exported object with %s gets the advice to delete its status', async (field, path, status) => {
+  const exported = { metadata: { name: 'x' }, status }
+  expect(await handler.send('POST', `${path}?fieldValidation=Strict`, exported)).toMatchObject({
+    code: 400,
+    warnings: [
+      `${field} needs Kubernetes 1.33 or newer, and this cluster is like 1.32: delete "status" from the manifest`,
+    ],
+  })
 })
 
 it('a typing mistake names no version', async () => {

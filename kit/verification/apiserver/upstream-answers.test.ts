@@ -262,6 +262,28 @@ describe('a pod that is probably wrong gets a warning:', () => {
   })
 })
 
+it.each([
+  [{}, {}, 'duplicate'],
+  [{ hostPort: 80 }, {}, 'overlapping'],
+  [{ hostPort: 80 }, { hostPort: 80, hostIP: '10.0.0.1' }, 'dangerously ambiguous'],
+  [{ hostPort: 80 }, { hostPort: 81 }, undefined],
+])('a container port with both %j and %j gets the warning: %s', async (one, other, clash) => {
+  const ports = [one, other].map((host) => ({ containerPort: 80, ...host }))
+  const pod = { metadata: { name: 'ports' }, spec: { containers: [{ name: 'c', image: 'demo:1', ports }] } }
+  const warning = `spec.containers[0].ports[1]: ${clash} port definition with spec.containers[0].ports[0]`
+  const answer = await handler.send('POST', `${caseOf('v1 Pod').collection}?dryRun=All`, pod)
+  expect(answer).toMatchObject({ code: 201, warnings: clash ? [warning] : [] })
+})
+
+it('server-side apply names the variable whose value is not a string', async () => {
+  const containers = [{ name: 'c', image: 'demo:1', env: [{ name: 'PORT', value: 8080 }] }]
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'typed' }, spec: { containers } }
+  const { object } = await handler.send('APPLY', `${caseOf('v1 Pod').collection}/typed?fieldManager=helm`, pod)
+  expect(object).toMatchObject({
+    message: expect.stringContaining('.spec.containers[name="c"].env[name="PORT"].value: expected string, got 8080'),
+  })
+})
+
 it('no object that lacks a field is an internal error', async () => {
   const failures: string[] = []
   for (const { object, collection } of allCases()) {

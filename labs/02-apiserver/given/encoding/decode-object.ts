@@ -32,7 +32,8 @@ export const decodeObject: DecodeObject = (kind, object, keepsEmpty = false) => 
   if (!schemaNamed(schemaName)) return { object: structuredClone(object), unknownFields: [], typeProblem: undefined }
   const findings: Findings = { keepsEmpty, unknownFields: [], problem: undefined }
   const decoded = decodeValue(object, schemaName, '', findings) as ApiObject
-  return { object: decoded, unknownFields: findings.unknownFields, typeProblem: describeProblem(findings.problem) }
+  const describe = keepsEmpty ? describeAppliedProblem : describeProblem
+  return { object: decoded, unknownFields: findings.unknownFields, typeProblem: describe(findings.problem) }
 }
 
 /** For kinds of which only the metadata is known: everything else is copied as it is. */
@@ -64,6 +65,9 @@ interface Mismatch {
   depth: number
   /** "spec.ports.protocol" */
   path: string
+  /** The same place, as server-side apply names it: `.spec.ports[name="web"].protocol`. */
+  appliedPath: string
+  readonly value: unknown
 }
 
 function decodeValue(value: unknown, type: Field['type'], path: string, findings: Findings): unknown {
@@ -144,7 +148,7 @@ function decodeList(value: unknown, type: string, path: string, findings: Findin
     return value
   }
   const itemType = itemTypeOf(type)
-  return value.map((item, index) => decodeItem(item, itemType, `${path}[${index}]`, findings))
+  return value.map((item, index) => decodeItem(item, itemType, path, index, findings))
 }
 
 function decodeMap(value: unknown, type: string, path: string, findings: Findings): unknown {
@@ -154,17 +158,22 @@ function decodeMap(value: unknown, type: string, path: string, findings: Finding
   }
   const itemType = itemTypeOf(type)
   return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, decodeItem(item, itemType, `${path}.${key}`, findings)]),
+    Object.entries(value).map(([key, item]) => [key, decodeItem(item, itemType, path, key, findings)]),
   )
 }
 
 const itemTypeOf = memoize((type) => type.replace(/^(\[\]|map )/, ''))
 
-function decodeItem(item: unknown, type: string, path: string, findings: Findings): unknown {
+/** @param key the item's index in a list, or its key in a map */
+function decodeItem(item: unknown, type: string, path: string, key: number | string, findings: Findings): unknown {
   const before = findings.problem
-  const decoded = decodeValue(item ?? emptyOf(type), type, path, findings)
+  const step = typeof key === 'number' ? `[${key}]` : `.${key}`
+  const decoded = decodeValue(item ?? emptyOf(type), type, path + step, findings)
   const { problem } = findings
-  if (problem !== before && typeof problem === 'object' && !problem.struct) problem.depth++
+  if (problem === before || typeof problem !== 'object') return decoded
+  if (!problem.struct) problem.depth++
+  const name = typeof key === 'number' && isMap(item) ? item.name : undefined
+  problem.appliedPath = (typeof name === 'string' ? `[name=${JSON.stringify(name)}]` : step) + problem.appliedPath
   return decoded
 }
 
@@ -217,6 +226,8 @@ function mismatch(value: unknown, type: Field['type']): Mismatch {
     struct: '',
     depth: 0,
     path: '',
+    appliedPath: '',
+    value,
   }
 }
 
@@ -230,12 +241,20 @@ function locate(problem: Problem | undefined, schemaName: string, field: string)
     if (named) problem.wanted = named
   }
   problem.path = problem.path ? `${field}.${problem.path}` : field
+  problem.appliedPath = `.${field}${problem.appliedPath}`
 }
 
 function describeProblem(problem: Problem | undefined): string | undefined {
   if (typeof problem !== 'object') return problem
   const { found, struct, path, wanted } = problem
   return `json: cannot unmarshal ${found} into Go struct field ${struct}.${path} of type ${wanted}`
+}
+
+/** Source: structured-merge-diff `typed/validate.go`. */
+function describeAppliedProblem(problem: Problem | undefined): string | undefined {
+  if (typeof problem !== 'object') return problem
+  const { appliedPath, wanted, value, found } = problem
+  return `${appliedPath}: expected ${wanted}, got ${typeof value === 'object' ? found : JSON.stringify(value)}`
 }
 
 function typeName(value: unknown): string {

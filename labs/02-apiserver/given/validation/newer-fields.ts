@@ -44,6 +44,15 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
+/** A newer cluster writes these fields into a status, so they come with each object that is exported from it. */
+const STATUS_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  '1.33': ['terminatingReplicas', 'observedGeneration', 'nodeInfo.swap', 'stopSignal', 'errorCode'],
+  '1.34': ['extendedResourceClaimStatus'],
+  '1.35': ['status.resources', 'status.allocatedResources', 'declaredFeatures'],
+  '1.36': ['volumeStatus', 'nodeAllocatableResourceClaimStatuses'],
+  '1.37': ['healthStatus', 'volumeHealth'],
+}
+
 /** By the error with which 1.32 refuses the value. */
 const VALUES: readonly (readonly [error: RegExp, version: string])[] = [
   [/\.sleep: Invalid value: 0:/, '1.33'],
@@ -51,6 +60,7 @@ const VALUES: readonly (readonly [error: RegExp, version: string])[] = [
   [/\.initContainers\[\d+\]\.restartPolicy: Unsupported value: "(Never|OnFailure)"/, '1.34'],
   [/\.tolerations\[\d+\]\.operator: Unsupported value: "(Gt|Lt)"/, '1.35'],
   [/\.dnsConfig\.searches\[\d+\]: Invalid value: "(\.|[a-z0-9.-]*_[a-z0-9._-]*)"/, '1.33'],
+  [/^spec\.minReplicas: Invalid value: 0:/, '1.37'],
   // Only the names of Services are such labels.
   [/^metadata\.name: Invalid value: "\d([a-z0-9-]*[a-z0-9])?": a DNS-1035 label/, '1.34'],
   // New expressions may use a library of CEL one version after the one that has brought it.
@@ -59,15 +69,19 @@ const VALUES: readonly (readonly [error: RegExp, version: string])[] = [
   [/undeclared reference to '(sort|sortBy|distinct|flatten|slice)'/, '1.35'],
 ]
 
-const warning = (what: string, version: string) =>
-  `${what} needs Kubernetes ${version} or newer, and this cluster is like ${KUBERNETES_VERSION}: see docs/compatibility.md`
+const needs = (what: string, version: string) =>
+  `${what} needs Kubernetes ${version} or newer, and this cluster is like ${KUBERNETES_VERSION}`
+const warning = (what: string, version: string) => `${needs(what, version)}: see docs/compatibility.md`
 
 /** @param unknownFields "spec.containers[0].lifecycle.stopSignal" */
 export function newerFieldWarnings(unknownFields: readonly string[]): string[] {
   return unknownFields.flatMap((field) => {
     const path = `.${field.replace(/\[\d+\]/g, '')}`
-    const [version] = Object.entries(FIELDS).find(([, ends]) => ends.some((end) => path.endsWith(`.${end}`))) ?? []
-    return version ? [warning(field, version)] : []
+    const isInStatus = path.startsWith('.status.')
+    const fields = Object.entries(isInStatus ? STATUS_FIELDS : FIELDS)
+    const [version] = fields.find(([, ends]) => ends.some((end) => path.endsWith(`.${end}`))) ?? []
+    if (!version) return []
+    return isInStatus ? `${needs(field, version)}: delete "status" from the manifest` : warning(field, version)
   })
 }
 

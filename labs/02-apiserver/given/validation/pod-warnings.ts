@@ -42,7 +42,7 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
     (spec[list] ?? []).map((container, i) => [`${path}.${list}[${i}]`, container] as const),
   )
   const ports = containers.flatMap(([at, container]) =>
-    (container.ports ?? []).map((port, i) => [`${at}.ports[${i}]`, `${port.containerPort}/${port.protocol}`] as const),
+    (container.ports ?? []).map((port, i) => ({ ...port, at: `${at}.ports[${i}]` })),
   )
   return [
     ...selectorWarnings(topologySpreadConstraints, `${path}.topologySpreadConstraints`),
@@ -54,9 +54,7 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
     ),
     ...secrets.flatMap((name, i) => (name ? [] : [`${path}.imagePullSecrets[${i}].name: invalid empty name ""`])),
     ...containers.flatMap(([at, container]) => containerWarnings(container, at)),
-    ...repeated(ports.map(([, port]) => port)).map(
-      ([i, port]) => `${ports[i]?.[0]}: duplicate port definition with ${ports.find((one) => one[1] === port)?.[0]}`,
-    ),
+    ...portWarnings(ports),
     ...(['podAffinity', 'podAntiAffinity'] as const).flatMap((kind) => {
       const { requiredDuringSchedulingIgnoredDuringExecution: required = [], ...others } = affinity[kind] ?? {}
       const preferred = others.preferredDuringSchedulingIgnoredDuringExecution ?? []
@@ -68,6 +66,27 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
       ]
     }),
   ]
+}
+
+type Port = NonNullable<Container['ports']>[number] & { readonly at: string }
+
+/** Compares each port with the first one that has its number and protocol. Two host ports may lead to one port. */
+function portWarnings(ports: readonly Port[]): string[] {
+  const firstPorts = new Map<string, Port>()
+  return ports.flatMap((port) => {
+    const key = `${port.containerPort}/${port.protocol}`
+    const first = firstPorts.get(key)
+    if (!first) firstPorts.set(key, port)
+    const clash = first && clashOf(first, port)
+    return clash ? `${port.at}: ${clash} port definition with ${first.at}` : []
+  })
+}
+
+function clashOf(one: Port, other: Port): string | undefined {
+  const hasSameHostPort = one.hostPort === other.hostPort
+  if (hasSameHostPort && one.hostIP === other.hostIP) return 'duplicate'
+  if (!one.hostPort || !other.hostPort) return 'overlapping'
+  return hasSameHostPort && (!one.hostIP || !other.hostIP) ? 'dangerously ambiguous' : undefined
 }
 
 function selectorWarnings(terms: readonly { labelSelector?: object }[], path: string, below = ''): string[] {
