@@ -1,10 +1,12 @@
 /** Process entry: the small kubelet of step 5.15. */
 import { readFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
+import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { readMachine } from '#kubelet/given/node/machine.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
@@ -44,6 +46,25 @@ export const start: StartProgram = async (argv) => {
   const cri = flags.runtime === 'fake' ? createFakeRuntime() : createDockerRuntime(connectDocker(), place)
   const memory = canonicalQuantity(`${Math.floor(totalmem() / 1024)}Ki`)
   const allocatable = { cpu: String(availableParallelism()), memory, pods: '110' }
+  const readNodeInfo = async () => {
+    const { runtimeName, runtimeVersion } = await cri.version()
+    const containerRuntimeVersion = `${runtimeName}://${runtimeVersion}`
+    const given = { name, ip, podCidr, kubeletPort: Number(flags.port), containerRuntimeVersion }
+    const { machineId, bootId, kernelVersion, osImage, architecture } = readMachine(given, '.')
+    const version = `v${KUBERNETES_VERSION}.0`
+    return {
+      machineID: machineId,
+      systemUUID: machineId,
+      bootID: bootId,
+      kernelVersion,
+      osImage,
+      containerRuntimeVersion,
+      kubeletVersion: version,
+      kubeProxyVersion: version,
+      operatingSystem: 'linux',
+      architecture,
+    }
+  }
   const tlsFiles = [flags.tlsCertFile, flags.tlsPrivateKeyFile, flags.clientCaFile]
   const [cert, key, clientCa] = tlsFiles.map((path) => path && readFileSync(path, 'utf8'))
   const port = Number(flags.port)
@@ -56,7 +77,7 @@ export const start: StartProgram = async (argv) => {
     // ports.
     const isFake = flags.runtime === 'fake'
     const client = isFake ? withKubeletPort(context.client, port) : context.client
-    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri })
+    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri, readNodeInfo })
   })
 }
 

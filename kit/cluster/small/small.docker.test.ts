@@ -53,6 +53,14 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
     await expect(kubectl('get', 'pod', 'nope', '-n', 'shop')).rejects.toThrow('pods "nope" not found')
   })
 
+  it('shows the versions of the kubelet, the system and the runtime', async () => {
+    await eventually(async () => {
+      const nodes = await kubectl('get', 'nodes', '-o', 'wide')
+      expect(nodes).toMatch(/node-1 .* v1\.32\.0 .* docker:\/\/\d/)
+      expect(nodes).not.toContain('<unknown>')
+    }, WITHIN_MS)
+  })
+
   it('waits for a probe, says why a release cannot start, and undoes it', async () => {
     const image = 'brain-and-muscle/demo:1'
     const slow = { name: 'slow', image, command: ['sh', '-c', 'sleep 2; exec node /demo/server.mjs'] }

@@ -67,6 +67,15 @@ describeWith(['docker'], 'the isolation of containers', () => {
     }
   })
 
+  it('mounts a volume at a path with a colon, beside an ordinary one', async () => {
+    const mounts = [
+      { hostPath: CACHE, containerPath: '/at:noon', readonly: true },
+      { hostPath: CACHE, containerPath: '/cache', readonly: false },
+    ]
+    const script = 'echo shared > /cache/colon; cat /at:noon/colon; touch /at:noon/new 2>&1 | grep -o Read-only'
+    expect(await output(script, { mounts })).toBe('shared\nRead-only')
+  })
+
   it('keeps a volume in memory as long as the sandbox, and within its size', async () => {
     const mounts = [{ hostPath: CACHE, containerPath: '/cache', readonly: false }]
     const script = 'grep -o "^tmpfs /cache tmpfs" /proc/mounts; stat -c "%a %g" /cache; echo kept > /cache/note'

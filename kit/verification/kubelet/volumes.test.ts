@@ -175,7 +175,7 @@ describe('the volumes of a pod', () => {
       name: 'main',
       volumeMounts: [
         { name: 'v', mountPath: '/v', readOnly: true },
-        { name: 'v', mountPath: '/one', subPath: 'a' },
+        { name: 'v', mountPath: 'one', subPath: 'a' },
       ],
     }
     expect(containerMounts(container, { v: '/vol' })).toEqual([

@@ -26,25 +26,32 @@ export function isolationOptions(
     SecurityOpt: [...(noNewPrivileges ? ['no-new-privileges'] : []), ...(filter ? [`seccomp=${filter}`] : [])],
     ...(unmaskedProc && { MaskedPaths: [], ReadonlyPaths: [] }),
     OomScoreAdj: config.oomScoreAdj,
-    ...openFolders(config.mounts),
+    ...specialMounts(config.mounts),
   }
 }
 
 /**
- * A container's own processes mount what is in `Binds`, and may not mount an open folder of the host. The engine may, as a volume that it
- * removes with the container.
+ * Two kinds of mounts do not work in `Binds`, and go into `Mounts` instead:
+ *
+ * - A container's own processes mount what is in `Binds`, and may not mount an open folder of the host. The engine may,
+ *   as a volume that it removes with the container.
+ * - The engine splits each entry of `Binds` at its colons, so the path in the container cannot have one.
  */
-function openFolders(
+function specialMounts(
   mounts: readonly Mount[],
 ): Pick<NonNullable<ContainerCreateBody['HostConfig']>, 'Binds' | 'Mounts'> {
-  if (!mounts.some(({ isOpenFolder }) => isOpenFolder)) return {}
-  const open = mounts.filter(({ isOpenFolder }) => isOpenFolder)
+  const isSpecial = ({ isOpenFolder, containerPath }: Mount) => isOpenFolder || containerPath.includes(':')
+  if (!mounts.some(isSpecial)) return {}
   return {
     Binds: mounts
-      .filter(({ isOpenFolder }) => !isOpenFolder)
+      .filter((mount) => !isSpecial(mount))
       .map(({ hostPath, containerPath, readonly }) => `${hostPath}:${containerPath}${readonly ? ':ro' : ''}`),
-    Mounts: open.map(mountOfFolder),
+    Mounts: mounts.filter(isSpecial).map((mount) => (mount.isOpenFolder ? mountOfFolder(mount) : bindMount(mount))),
   }
+}
+
+function bindMount({ hostPath, containerPath, readonly }: Mount) {
+  return { Type: 'bind' as const, Source: hostPath, Target: containerPath, ReadOnly: readonly }
 }
 
 /** An anonymous volume, for which the engine mounts a folder of its machine. */

@@ -5,7 +5,7 @@ import { runComponent } from '#kit/contracts/component-end.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { askOnce } from '../probes/probe-questions.ts'
-import { kubeletClient } from './kubelet-client.ts'
+import { kubeletClient, type ReadNodeInfo } from './kubelet-client.ts'
 import type { Machine } from './machine.ts'
 import { type AskProbe, reportOnPods } from './pod-reports.ts'
 import { smallRuntime } from './small-runtime.ts'
@@ -13,16 +13,17 @@ import { smallRuntime } from './small-runtime.ts'
 export interface Host extends Omit<Machine, 'runtime'> {
   readonly podCidr: string
   readonly cri: RuntimeService & ImageService
+  readonly readNodeInfo?: ReadNodeInfo
 }
 
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri }: Host,
+  { name, ip, allocatable, podCidr, cri, readNodeInfo }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
   const machine = { name, ip, allocatable, runtime }
-  const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine)
+  const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
   return runComponent(run, { ...context, client }, machine)
 }
 

@@ -5,6 +5,7 @@
  * - A kubelet may read only its own Node and the pods of that node. So its lists and watches ask for no others.
  * - Pods choose their node, and spread over nodes, by labels such as `kubernetes.io/hostname`. So a new Node gets them.
  * - A machine can come back with another address or size. So an old Node is corrected before the first heartbeat.
+ * - `kubectl get nodes` shows the versions of the kubelet, the system and the runtime. So the Node gets them then, too.
  */
 import { hasFields } from '#kit/api/has-fields.ts'
 import type { Node } from '#kit/api/objects.ts'
@@ -13,7 +14,13 @@ import { type ApiClient, ConnectionError, type ListOptions } from '#kit/contract
 import { describeError } from '#kit/contracts/log.ts'
 import type { Machine } from './machine.ts'
 
-export function kubeletClient(client: ApiClient, { name, ip, allocatable, runtime }: Machine): ApiClient {
+export type ReadNodeInfo = () => Promise<NonNullable<Node['status']>['nodeInfo']>
+
+export function kubeletClient(
+  client: ApiClient,
+  { name, ip, allocatable, runtime }: Machine,
+  readNodeInfo?: ReadNodeInfo,
+): ApiClient {
   let isNodeCorrect = false
 
   async function beforeWrite(resource: Resource): Promise<void> {
@@ -29,8 +36,10 @@ export function kubeletClient(client: ApiClient, { name, ip, allocatable, runtim
     const node = await client.get<Node>(resources.nodes, { name })
     const address = { type: 'InternalIP', address: ip }
     const hasAddress = node.status?.addresses?.some((each) => hasFields(each, address))
-    if (!hasAddress || !hasFields(node.status?.allocatable, allocatable)) {
-      const status = { ...node.status, capacity: allocatable, allocatable, addresses: [address] }
+    const nodeInfo = await readNodeInfo?.()
+    const facts = nodeInfo ? { allocatable, nodeInfo } : { allocatable }
+    if (!hasAddress || !hasFields(node.status, facts)) {
+      const status = { ...node.status, ...facts, capacity: allocatable, addresses: [address] }
       await client.update(resources.nodes, { ...node, status }, 'status')
     }
     isNodeCorrect = true

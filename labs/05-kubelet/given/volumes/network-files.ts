@@ -9,6 +9,7 @@ import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount } from '#kit/contracts/cri.ts'
 import { hostnameOf } from '../containers/container-config.ts'
 import { type AllAddresses, onlyThisAddress } from '../node/dual-stack.ts'
+import { absolutePath } from './volumes.ts'
 
 /** Docker's own name server, in every network that users make. */
 const DOCKER_DNS = '127.0.0.11'
@@ -55,7 +56,7 @@ export async function prepareNetworkFiles(pod: Stored<Pod>, directory: string, f
 
 /** A file that the container mounts itself comes first. */
 export function withNetworkFiles(container: Container, files: readonly Mount[]): Mount[] {
-  const own = new Set(container.volumeMounts?.map(({ mountPath }) => mountPath))
+  const own = new Set(container.volumeMounts?.map(({ mountPath }) => absolutePath(mountPath)))
   return files.filter(({ containerPath }) => !own.has(containerPath))
 }
 

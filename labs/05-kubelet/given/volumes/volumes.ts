@@ -74,10 +74,15 @@ export function containerMounts(
     const path = subPathExpr ? expandPath(subPathExpr, environment) : subPath
     return {
       hostPath: path ? join(volume, insidePath(path)) : volume,
-      containerPath: mountPath,
+      containerPath: absolutePath(mountPath),
       readonly: readOnly || readOnlyVolumes.has(name),
     }
   })
+}
+
+/** A path in a container may lack its leading slash. It starts at the root then, and not at the working directory. */
+export function absolutePath(path: string): string {
+  return path.startsWith('/') ? path : `/${path}`
 }
 
 function expandPath(expression: string, environment: Readonly<Record<string, string>>): string {
