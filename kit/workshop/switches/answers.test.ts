@@ -10,6 +10,7 @@ import { viewOf } from '#course/switches/view.ts'
 import { resources } from '#kit/api/resources.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
+import { readManifest } from '#simulation/read-manifest.ts'
 import { shopImage } from '../../examples/shop/releases.ts'
 import { livePods } from './pod-rows.ts'
 import { STORIES } from './record.ts'
@@ -57,6 +58,23 @@ describe('outside its story', { timeout: 120_000 }, () => {
       expect(await stage.finish()).toMatchObject({ bad: 0, closedSeconds: 0 })
     },
   )
+
+  it.each(['probes', 'releases', 'autoscaling', 'drains'])(
+    'the answer of %s lets no release use up the budget, however many replicas there are',
+    (id) => {
+      const deployment = readManifest(answerOf(id), id).find(({ kind }) => kind === 'Deployment')
+      expect(deployment).toMatchObject({ spec: { strategy: { rollingUpdate: { maxUnavailable: 0 } } } })
+    },
+  )
+
+  it('the answer of drains completes a drain while a release of five pods is stuck', async () => {
+    const stage = stageOf('drains', 120, (manifest) => manifest.replace(/replicas: \d+/, 'replicas: 5'))
+    await stage.open({ images: { [shopImage(1)]: shopProgram(stage, 8), [shopImage(2)]: () => {} } })
+    await stage.begin(50)
+    await stage.type(`kubectl set image deployment shop shop=${shopImage(2)}; sleep 10`)
+
+    expect(await stage.type(COMMANDS.drain), 'the command has ended').toBe(true)
+  })
 
   it.each([
     { id: 'probes', answerMs: 2_000, staysReady: true },

@@ -16,6 +16,11 @@ export const READINESS = `# Use your own path in each probe. It must not query t
 ${probe('readiness')}
   timeoutSeconds: 3`
 export const TRIAL_PERIOD = '# A new pod must stay ready this long, so early crashes stop a release.'
+export const KEEP_ALL_AVAILABLE = `# From four replicas on, the default lets a release remove good pods first.
+# If that release gets stuck, they use up the budget, and block every drain.
+strategy:
+  rollingUpdate:
+    maxUnavailable: 0`
 export const PREFERRED_SPREAD = `# Only a preference, so it blocks no drain or release. If the pods end
 # up on one node, "kubectl rollout restart" usually spreads them again.
 ${spread('ScheduleAnyway')}`

@@ -10,6 +10,7 @@ import type { SeenDecision } from '../decisions.ts'
 import {
   budget,
   describeLoss,
+  KEEP_ALL_AVAILABLE,
   PRE_STOP,
   PREFERRED_SPREAD,
   podCount,
@@ -41,7 +42,7 @@ resources:
   limits: { memory: 128Mi }`
 
 const DEPLOYMENT = shopManifest({
-  deployment: [TRIAL_PERIOD, 'minReadySeconds: 30'],
+  deployment: [TRIAL_PERIOD, 'minReadySeconds: 30', KEEP_ALL_AVAILABLE],
   pod: [PREFERRED_SPREAD],
   container: [RESOURCES, READINESS, PRE_STOP],
 })

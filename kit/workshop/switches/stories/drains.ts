@@ -5,6 +5,7 @@ import { fromEvent, fromPod } from '../decisions.ts'
 import {
   budget,
   describeLoss,
+  KEEP_ALL_AVAILABLE,
   PRE_STOP,
   PREFERRED_SPREAD,
   podCount,
@@ -26,7 +27,8 @@ const TROUBLE_AT = 15
 const REFUSAL = /error when evicting pods\/"(.+?)"/
 
 const REQUIRED_SPREAD = `# A pod stays Pending rather than break this rule. With more than two
-# replicas, a drain needs at least three worker nodes with room.
+# replicas, a drain needs at least three worker nodes with room. On a single
+# node, as in minikube or kind, "minDomains" lets only one pod run.
 ${spread('DoNotSchedule')}
   nodeTaintsPolicy: Honor
   minDomains: 2`
@@ -37,6 +39,7 @@ const DEPLOYMENT = shopManifest({
     'replicas: {{replicas}}',
     TRIAL_PERIOD,
     'minReadySeconds: 30',
+    KEEP_ALL_AVAILABLE,
   ],
   pod: ['{{spreading}}'],
   container: [resources('100m'), READINESS, PRE_STOP],

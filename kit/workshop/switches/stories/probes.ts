@@ -10,6 +10,7 @@ import { livePods } from '../pod-rows.ts'
 import {
   budget,
   describeLoss,
+  KEEP_ALL_AVAILABLE,
   PRE_STOP,
   PREFERRED_SPREAD,
   podCount,
@@ -33,7 +34,7 @@ const OUTAGE_SECONDS = 50
 const MAX_LOST = 75
 
 const DEPLOYMENT = shopManifest({
-  deployment: [`replicas: ${REPLICAS}`, TRIAL_PERIOD, 'minReadySeconds: 30'],
+  deployment: [`replicas: ${REPLICAS}`, TRIAL_PERIOD, 'minReadySeconds: 30', KEEP_ALL_AVAILABLE],
   pod: [PREFERRED_SPREAD],
   container: [resources('100m'), '{{readiness}}', '{{liveness}}', '{{startup}}', PRE_STOP],
 })

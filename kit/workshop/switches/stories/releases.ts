@@ -8,6 +8,7 @@ import { livePods } from '../pod-rows.ts'
 import {
   budget,
   describeLoss,
+  KEEP_ALL_AVAILABLE,
   PRE_STOP,
   PREFERRED_SPREAD,
   podCount,
@@ -34,9 +35,9 @@ const DEPLOYMENT = shopManifest({
   container: [resources('600m'), '{{readiness}}', '{{preStop}}'],
 })
 
-const ADD_FIRST = `# The strategy is the default, a rolling update. It needs room for extra
-# pods, and both versions must be able to run at the same time. With four
-# or more replicas, up to a quarter of them may be missing meanwhile.`
+const ADD_FIRST = `# A rolling update needs room for extra pods, and both versions must be
+# able to run at the same time.
+${KEEP_ALL_AVAILABLE}`
 
 const REMOVE_FIRST = `# Only for a cluster without room for an extra pod. With one replica,
 # every release is an outage.
