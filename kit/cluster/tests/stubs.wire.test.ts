@@ -16,6 +16,6 @@ afterAll(async () => {
 it('npm start on stubs becomes ready', async () => {
   const small = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
   const { stdout } = await run('up', '--detach', '--name', name, ...small, '--mine', 'all')
-  expect(stdout).toMatch(/^Lab 1 .*: you have written nothing for this component yet.*Ready/s)
-  expect(stdout).toContain('Lab 3 (Scheduler): the solution stands in for what you have not written in 3.1 to 3.12.')
+  expect(stdout).toMatch(/Ready.*Lab 1 .*: you have written nothing for this component yet/s)
+  expect(stdout).not.toContain('stands in')
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { generateStubTree, writeFiles } from '../../stubs/stub-tree.ts'
-import { ownSteps } from './stand-in-report.ts'
+import { ownSteps, standIns } from './stand-in-report.ts'
 
 it('a cluster says in which steps the code of the learner runs', () => {
   const root = mkdtempSync(join(tmpdir(), 'own-steps-'))
@@ -15,14 +15,17 @@ it('a cluster says in which steps the code of the learner runs', () => {
   const source = join(root, 'labs/03-scheduler/src')
   const { files, tasks } = generateStubTree(repositoryRoot, '03-scheduler')
   writeFiles(source, files)
-  const said = (isSmall = false) => ownSteps('3', () => isSmall, root).join()
-  expect(said()).toContain('you have written nothing')
+  const said = (isSmall = false) => [ownSteps, standIns].flatMap((say) => say('3', () => isSmall, root))
+  expect(said()).toEqual([expect.stringContaining('you have written nothing')])
 
   const written = [...tasks.filter(({ step }) => step === '3.1'), tasks.find(({ step }) => step === '3.2')!]
   for (const { file, step, symbol } of written) {
     const call = new RegExp(`NotImplemented(?=\\(\\s*'${step}',\\s*'${symbol}')`)
     writeFiles(root, [[file, readFileSync(join(root, file), 'utf8').replace(call, 'Error')]])
   }
-  expect(said()).toBe('Lab 3 (Scheduler): your code runs in 3.1, and in parts of 3.2.')
-  expect(said(true)).toContain('you have written nothing')
+  expect(said()).toEqual([
+    'Lab 3 (Scheduler): your code runs in 3.1, and in parts of 3.2.',
+    'Lab 3 (Scheduler): the solution stands in for what you have not written in 3.2 to 3.12.',
+  ])
+  expect(said(true)).toEqual([expect.stringContaining('you have written nothing')])
 })

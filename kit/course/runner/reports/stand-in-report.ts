@@ -12,7 +12,7 @@ export function unwrittenSteps(root: string, lab: Lab, among: readonly Step[] = 
 }
 
 /**
- * Before a cluster starts with a learner's labs: a sentence for each lab, with the steps in which their code runs.
+ * Before a cluster starts with a learner's labs: a sentence for each begun lab, with the steps in which their code runs.
  *
  * @param isSmall whether the cluster runs the small component of this lab
  */
@@ -20,7 +20,7 @@ export function ownSteps(mine: string | undefined, isSmall: (lab: number) => boo
   const own = parseMine(mine, root)
   if (own.length === 0) return []
   const labs = readCatalog(root).filter(({ number }) => own.includes(number))
-  return labs.map((lab) => {
+  return labs.flatMap((lab) => {
     const among = isSmall(lab.number) ? smallSteps(lab) : courseSteps(lab)
     const begun = new Set(readLabParts(root, lab).flatMap(({ step, written }) => (written ? [step] : [])))
     const unwritten = unwrittenSteps(root, lab, among)
@@ -29,9 +29,7 @@ export function ownSteps(mine: string | undefined, isSmall: (lab: number) => boo
     const places: string[] = []
     if (finished.length > 0) places.push(`in ${namesOf(lab, finished)}`)
     if (partly.length > 0) places.push(`in parts of ${namesOf(lab, partly)}`)
-    const about = `Lab ${lab.number} (${lab.title})`
-    if (places.length === 0) return `${about}: you have written nothing for this component yet, so the solution runs.`
-    return `${about}: your code runs ${places.join(', and ')}.`
+    return places.length > 0 ? `Lab ${lab.number} (${lab.title}): your code runs ${places.join(', and ')}.` : []
   })
 }
 
@@ -51,9 +49,13 @@ export function standIns(
     if (!own.includes(lab.number)) return []
     const about = `Lab ${lab.number} (${lab.title})`
     const small = smallSteps(lab)
-    const steps = unwrittenSteps(root, lab, isSmall(lab.number) ? small : courseSteps(lab))
+    const among = isSmall(lab.number) ? small : courseSteps(lab)
+    const steps = unwrittenSteps(root, lab, among)
+    const isBegun = readLabParts(root, lab).some(({ step, written }) => written && among.some(({ id }) => id === step))
     const lines: string[] = []
-    if (steps.length > 0) {
+    if (!isBegun) {
+      lines.push(`${about}: you have written nothing for this component yet, so the solution runs.`)
+    } else if (steps.length > 0) {
       lines.push(`${about}: the solution stands in for what you have not written in ${namesOf(lab, steps)}.`)
     }
     if (!isSmall(lab.number) && unwrittenSteps(root, lab, small).length < small.length) {
