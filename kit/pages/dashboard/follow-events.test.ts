@@ -37,3 +37,12 @@ it('adds a mark only for a new or a repeated Event, and keeps the newest 300', (
   expect(update([{ ...events[4]!, count: 2 }]).at(-1)).toMatchObject({ number: 5, cause: 4 })
   expect(update(Array.from({ length: 400 }, () => event('kubelet', 'Pod/a', 'Pulled', '')))).toHaveLength(300)
 })
+
+it('shows a failed readiness probe as a warning, unless its container has only just started', () => {
+  const probe = event('kubelet', 'Pod/web-5d-a', 'Unhealthy', 'Readiness probe failed: connection refused')
+  const early = { ...probe, type: 'Warning' }
+  const later = { ...early, count: 2, lastTimestamp: '2026-01-01T00:00:10Z' }
+  const update = followEvents()
+  expect(update([...events, early]).at(-1)).toMatchObject({ kind: 'event', label: 'Starting' })
+  expect(update([...events, later]).at(-1)).toMatchObject({ kind: 'warning', label: 'Unhealthy' })
+})

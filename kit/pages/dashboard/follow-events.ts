@@ -9,6 +9,8 @@ import type { CoreEvent, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { componentTitle, type Mark, objectId, shortPodName } from '../picture/overview.ts'
 
+/** A probe that fails so soon after the start of its container has come too early. */
+const EARLY_PROBE_MS = 3_000
 const KEPT_MARKS = 300
 const MAX_MESSAGE = 500
 /** Owners report these when they make an object, or give it work. */
@@ -41,19 +43,30 @@ function markOf(event: Stored<CoreEvent>, number: number, earlier: readonly Mark
     sentence.split(' ').includes(name)
   const cause = earlier.findLast((mark) => mark.about === about || namesIt(mark))
   const message = (event.message ?? '').slice(0, MAX_MESSAGE).replace(/\.$/, '')
+  const isStarting = isEarlyProbe(
+    event,
+    earlier.findLast((mark) => mark.about === about && mark.label === 'Started'),
+  )
+  const said = isStarting ? `Not ready yet. ${message}` : message
   const atMs = secondOf(event) * 1000
   return {
     number,
     by,
     about,
     cause: cause?.number,
-    label: event.reason ?? '',
-    kind: event.type === 'Warning' ? 'warning' : 'event',
-    sentence: `${kind} ${kind === 'Pod' ? shortPodName(name) : name}: ${message} (${componentTitle(by)})`,
+    label: isStarting ? 'Starting' : (event.reason ?? ''),
+    kind: event.type === 'Warning' && !isStarting ? 'warning' : 'event',
+    sentence: `${kind} ${kind === 'Pod' ? shortPodName(name) : name}: ${said} (${componentTitle(by)})`,
     // A timeline only goes forward, whatever the clocks of the components say.
     atMs: Math.max(atMs, earlier.at(-1)?.atMs ?? 0),
     time: new Date(atMs).toTimeString().slice(0, 8),
   }
+}
+
+/** The kubelet probes a new container at once, and reports a failure also if the program only needs a moment to start. */
+function isEarlyProbe(event: Stored<CoreEvent>, started: Mark | undefined): boolean {
+  const isProbe = event.reason === 'Unhealthy' && /^(Readiness|Startup) probe failed/.test(event.message ?? '')
+  return isProbe && started !== undefined && secondOf(event) * 1000 - started.atMs <= EARLY_PROBE_MS
 }
 
 /** Schedulers have names of their own, and so have controllers. */
