@@ -10,6 +10,8 @@ export const alone = [
   'kit/verification/*/interrupted-*.test.ts',
   'kit/verification/soak/simulation-report.test.ts',
   'kit/cluster/programs/small-program.test.ts',
+  'kit/cluster/operations/control-component.test.ts',
+  'kit/simulation/terminal/explain-decision.test.ts',
   'kit/workshop/cli/checker/classes/*.test.ts',
 ]
 /** Minutes of CPU time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */

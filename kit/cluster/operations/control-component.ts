@@ -6,6 +6,7 @@
  * error leaves the component as it is.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { describeError } from '#kit/contracts/log.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { bundlePrograms } from '../components/bundle-programs.ts'
 import { type ClusterDirectory, nameFlag } from '../data/cluster-directory.ts'
@@ -23,7 +24,7 @@ export async function killComponent(directory: ClusterDirectory, component: stri
   const { state, found } = await findComponent(directory, component)
   if (found.stopped) throw new Error(stoppedNote(directory.name, component))
   if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
-  if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
+  await bundleAgain(directory, state, `${component} was not killed, and still runs your earlier code.`)
   if (state.container) {
     const docker = createDockerClient()
     const problem = await otherEngine(docker, directory)
@@ -44,9 +45,19 @@ export async function stopComponent(directory: ClusterDirectory, component: stri
 export async function startComponent(directory: ClusterDirectory, component: string): Promise<string> {
   const { state, found } = await findComponent(directory, component)
   if (!found.stopped) return `${component} is not stopped, so nothing has changed.`
-  if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
+  await bundleAgain(directory, state, `${component} stays stopped.`)
   await askSupervisor(directory, state, 'start', component)
   return `Started ${component}${state.mine ? ', with your newest code' : ''}. It needs a moment to get ready.`
+}
+
+/** @param otherwise what is true of the component if the learner's code cannot be bundled */
+async function bundleAgain(directory: ClusterDirectory, state: ClusterState, otherwise: string): Promise<void> {
+  if (!state.mine) return
+  try {
+    await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
+  } catch (cause) {
+    throw new Error(`${describeError(cause)}\n${otherwise} Fix the error, and try again.`)
+  }
 }
 
 async function findComponent(

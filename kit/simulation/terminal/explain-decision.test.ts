@@ -1,6 +1,9 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { Node, Pod } from '#kit/api/objects.ts'
+import { schedulePod } from '#scheduler/scheduling-cycle.ts'
 import { describeDecision } from './explain-decision.ts'
+
+vi.mock('#scheduler/scheduling-cycle.ts', { spy: true })
 
 const node = (name: string, cpu: string, labels: Record<string, string> = {}): Node => ({
   metadata: { name, labels },
@@ -29,6 +32,16 @@ describe('npm run cluster -- explain', () => {
     expect(cells).toContainEqual(['NodeResourcesFit (1)', '50', '81'])
     expect(lines.at(-2)).toMatch(/^a is \d+ behind c: NodeResourcesFit −31/)
     expect(lines.at(-1)).toBe('b is not feasible: Insufficient cpu (NodeResourcesFit).')
+  })
+
+  it('says so if schedulePod throws, or does not follow the filters and scores', () => {
+    const firstLine = () => explain(pod('web', '2'), [node('a', '4'), node('b', '1')], [])[0]
+    vi.mocked(schedulePod).mockReturnValueOnce({ scheduled: true, nodeName: 'b' })
+    expect(firstLine()).toBe('Pod default/web has no node. The filters and scores choose a, but schedulePod chooses b.')
+    vi.mocked(schedulePod).mockImplementationOnce(() => {
+      throw new Error('no labels')
+    })
+    expect(firstLine()).toContain('choose a, but schedulePod throws an error: no labels')
   })
 
   it('names all nodes that are equally good', () => {

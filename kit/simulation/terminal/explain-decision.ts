@@ -3,10 +3,11 @@
  * and pods.
  */
 import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
+import { describeError } from '#kit/contracts/log.ts'
 import type { NodeInfo, NodeRejection, ScoreCard } from '#kit/contracts/scheduling.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { FILTERS, SCORES } from '#scheduler/given/registry.ts'
-import { findFeasibleNodes, scoreNodes } from '#scheduler/scheduling-cycle.ts'
+import { findFeasibleNodes, schedulePod, scoreNodes } from '#scheduler/scheduling-cycle.ts'
 import { table } from './columns.ts'
 
 /** How the table looks. */
@@ -32,7 +33,7 @@ export function describeDecision(pod: Pod, nodes: readonly Node[], pods: readonl
   const card = feasible.length > 1 ? scoreNodes(pending, feasible, infos) : undefined
   const best = card ? highest(card) : feasible.map((node) => node.name)
   return [
-    `${whereItIs(pod)} ${whatIsChosen(best)}`,
+    `${whereItIs(pod)} ${disagreement(pending, infos, best) ?? whatIsChosen(best)}`,
     style.align(rowsOf(infos, rejections, card, best, style)),
     verdicts(rejections, card, best).join('\n'),
   ].join('\n\n')
@@ -51,6 +52,19 @@ function whatIsChosen(best: readonly string[]): string {
   if (best.length === 0) return 'In the current state of the cluster, it fits on no node.'
   const choice = best.length === 1 ? best[0] : `one of ${best.join(', ')}, at random`
   return `In the current state of the cluster, the scheduler would choose ${choice}.`
+}
+
+/** The scheduler does what `schedulePod` says. A learner's version may throw, or not follow the filters and scores. */
+function disagreement(pod: Pod, nodes: readonly NodeInfo[], best: readonly string[]): string | undefined {
+  const expected = `The filters and scores ${best.length > 0 ? `choose ${best.join(' or ')}` : 'leave no node'}`
+  try {
+    const decision = schedulePod(pod, nodes, 0)
+    const agrees = decision.scheduled ? best.includes(decision.nodeName) : best.length === 0
+    if (agrees) return undefined
+    return `${expected}, but schedulePod ${decision.scheduled ? `chooses ${decision.nodeName}` : 'finds no node'}.`
+  } catch (error) {
+    return `${expected}, but schedulePod throws an error: ${describeError(error)}`
+  }
 }
 
 /** A row for each plugin, a column for each node. */

@@ -34,7 +34,9 @@ export const demo: FigureDemo = {
 }
 
 export const reply: FigureDemo = {
-  about: "A customer connects to the node port of node 1. The shop's pod is on node 2.",
+  about:
+    "A customer on the internet connects to the node port of node 1. The shop's pod is on node 2. " +
+    "(Your own machine cannot show this, because the kit's nodes always masquerade it.)",
   lanes: ['customer', 'node 1', 'pod on node 2'],
   tests: ['a client outside gets the replies of an endpoint on any node', 'lead to the same chain'],
   play(show) {
