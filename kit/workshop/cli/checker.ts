@@ -13,7 +13,7 @@
  * do not need it for a folder that `gh teacher download` has made.
  *
  * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`, `--step core`: grade only these students, labs or steps, and
- * keep all other results. You can repeat each option. `core` selects the three or four main steps of every lab. Reports
+ * keep all other results. You can repeat each option. `core` selects the three or four core steps of every lab. Reports
  * and the gradebook have only the steps that you name.
  *
  * To grade the lessons, name the steps of their small components, such as `--step 3.13`, or use `--lab small`. The
