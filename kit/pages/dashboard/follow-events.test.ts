@@ -43,6 +43,6 @@ it('shows a failed readiness probe as a warning, unless its container has only j
   const early = { ...probe, type: 'Warning' }
   const later = { ...early, count: 2, lastTimestamp: '2026-01-01T00:00:10Z' }
   const update = followEvents()
-  expect(update([...events, early]).at(-1)).toMatchObject({ kind: 'event', label: 'Starting' })
+  expect(update([...events, early]).at(-1)).toMatchObject({ kind: 'event', label: 'Probed' })
   expect(update([...events, later]).at(-1)).toMatchObject({ kind: 'warning', label: 'Unhealthy' })
 })

@@ -47,14 +47,14 @@ function markOf(event: Stored<CoreEvent>, number: number, earlier: readonly Mark
     event,
     earlier.findLast((mark) => mark.about === about && mark.label === 'Started'),
   )
-  const said = isStarting ? `Not ready yet. ${message}` : message
+  const said = isStarting ? 'A probe came before the program was ready, as is usual at a start' : message
   const atMs = secondOf(event) * 1000
   return {
     number,
     by,
     about,
     cause: cause?.number,
-    label: isStarting ? 'Starting' : (event.reason ?? ''),
+    label: isStarting ? 'Probed' : (event.reason ?? ''),
     kind: event.type === 'Warning' && !isStarting ? 'warning' : 'event',
     sentence: `${kind} ${kind === 'Pod' ? shortPodName(name) : name}: ${said} (${componentTitle(by)})`,
     // A timeline only goes forward, whatever the clocks of the components say.

@@ -124,9 +124,9 @@ export class Picture {
     return { x: box.left + box.width / 2 - origin.left, y: box.top + box.height / 2 - origin.top }
   }
 
-  /** Along the writer's wire, through the API server, and up the wire of etcd. */
+  /** Along the writer's wire, through the API server below its sentence, and up the wire of etcd. */
   #wayOf(writer: string): Point[] {
-    const [server, etcd] = ['.server', '.etcd'].map((part) => this.#centre(this.#stage.querySelector(part)))
+    const [server, etcd] = ['.server .stored', '.etcd'].map((part) => this.#centre(this.#stage.querySelector(part)))
     if (!server || !etcd) return []
     if (writer.startsWith('etcd')) return [{ x: etcd.x, y: server.y }, etcd]
     const from = (writer !== 'kube-apiserver' && this.#centre(this.#find(componentId(writer)))) || server
