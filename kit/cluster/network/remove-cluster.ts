@@ -6,7 +6,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
+import { hasOldLabels } from '#kubelet/given/docker/docker-labels.ts'
 import { CLUSTER_LABEL } from './network.ts'
+
+type Found = Pick<Dockerode.ContainerInfo, 'Id' | 'Names' | 'Labels'>
 
 const LAST_LOOK_MS = 250
 const MAX_LOOKS = 20
@@ -31,17 +34,45 @@ export async function removeCluster(docker: Dockerode, clusterName: string, spar
   )
 }
 
+/** Removes the pods' containers that version 1.0 or older has left in a crash. Today's kubelets would not see them. */
+export async function removeOldPods(docker: Dockerode, clusterName: string): Promise<void> {
+  const old = (await containersOf(docker, clusterName)).filter(({ Labels }) => hasOldLabels(Labels))
+  await removeContainers(docker, old)
+}
+
 /** @returns the ids of what was there. */
 async function removeOnce(docker: Dockerode, clusterName: string, spared?: string): Promise<string[]> {
-  const filters = { label: [`${CLUSTER_LABEL}=${clusterName}`] }
-  const listed = await docker.listContainers({ all: true, filters })
-  const containers = listed.filter(({ Names }) => !Names.includes(`/${spared}`))
+  const containers = (await containersOf(docker, clusterName)).filter(({ Names }) => !Names.includes(`/${spared}`))
+  await removeContainers(docker, containers)
+  const networks = await docker.listNetworks({ filters: filtersFor(clusterName) })
+  await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(unlessGoneOrUsed)))
+  return [...containers, ...networks].map(({ Id }) => Id)
+}
+
+function filtersFor(clusterName: string): { label: string[] } {
+  return { label: [`${CLUSTER_LABEL}=${clusterName}`] }
+}
+
+/** An engine may hide sandboxes from its list of containers. The cluster's network still names those that run. */
+async function containersOf(docker: Dockerode, clusterName: string): Promise<Found[]> {
+  const filters = filtersFor(clusterName)
+  const found: Found[] = await docker.listContainers({ all: true, filters })
+  const listed = new Set(found.map(({ Id }) => Id))
+  for (const network of await docker.listNetworks({ filters })) {
+    const details = await docker.getNetwork(network.Id).inspect().catch(unlessGone)
+    for (const Id of Object.keys(details?.Containers ?? {}).filter((id) => !listed.has(id))) {
+      const member = await docker.getContainer(Id).inspect().catch(unlessGone)
+      const Labels = member?.Config.Labels ?? {}
+      if (member && Labels[CLUSTER_LABEL] === clusterName) found.push({ Id, Names: [member.Name], Labels })
+    }
+  }
+  return found
+}
+
+async function removeContainers(docker: Dockerode, containers: readonly Found[]): Promise<void> {
   await Promise.all(
     containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(unlessGone)),
   )
-  const networks = await docker.listNetworks({ filters })
-  await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(unlessGoneOrUsed)))
-  return [...containers, ...networks].map(({ Id }) => Id)
 }
 
 /** Containers that have joined it, such as a database, keep running without it. */
@@ -53,7 +84,7 @@ async function removeNetwork(network: Dockerode.Network): Promise<void> {
 }
 
 /** 404: somebody was faster. 409: its removal is already under way. */
-function unlessGone(error: { statusCode?: number }): void {
+function unlessGone(error: { statusCode?: number }): undefined {
   if (error.statusCode !== 404 && error.statusCode !== 409) throw error
 }
 

@@ -1,7 +1,7 @@
 /**
  * The part of the Docker Engine API that this kit uses, over dockerode. It takes and returns plain data, errors have
  * their HTTP status, and streams are already divided into stdout and stderr. The Docker runtime (lab 5) decides which
- * calls to make.
+ * calls to make. Two labels are renamed on their way to the engine and back: see `docker-labels.ts`.
  *
  * Source: Docker Engine API v1.41, https://docs.docker.com/engine/api/v1.41/.
  */
@@ -10,6 +10,7 @@ import type Docker from 'dockerode'
 import type { AuthConfig, Image, LogEntry, LogRequest, ProcessStreams, StreamOptions } from '#kit/contracts/cri.ts'
 import { writeTo } from '#kit/streams/remote-command.ts'
 import { attachTo, createDockerClient, isPodman } from './docker-client.ts'
+import { hasOldLabels, labelsForEngine, labelsFromEngine } from './docker-labels.ts'
 import { type ImageStore, isContainerdStore, isLocalImage, withDigest } from './docker-local-images.ts'
 import { logEntries, openLog } from './docker-logs.ts'
 import { type PullOptions, pullWithCredentials } from './docker-pull.ts'
@@ -143,8 +144,16 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
     async createContainer(name, body) {
       talksToPodman ??= await call(() => isPodman(docker))
       const options = talksToPodman ? await withSharedHostname(docker, body) : body
+      const Labels = body.Labels && labelsForEngine(body.Labels)
       // Kubernetes has probes instead, and never runs the HEALTHCHECK of an image.
-      return (await call(() => docker.createContainer({ ...options, name, Healthcheck: { Test: ['NONE'] } }))).id
+      const create = () =>
+        call(() => docker.createContainer({ ...options, name, Labels, Healthcheck: { Test: ['NONE'] } }))
+      const container = await create().catch(async (error: unknown) => {
+        const isTaken = error instanceof DockerError && error.statusCode === 409
+        if (isTaken && (await removeIfOld(docker, name))) return create()
+        throw error
+      })
+      return container.id
     },
     startContainer: (id) => tolerate([304], () => docker.getContainer(id).start()),
     stopContainer: (id, timeoutSeconds) =>
@@ -154,12 +163,18 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       await call(() => docker.getContainer(id).update(resources))
     },
     statistics: (id) => unlessMissing(async () => docker.getContainer(id).stats({ stream: false, 'one-shot': true })),
-    inspectContainer: (id) => unlessMissing(() => docker.getContainer(id).inspect()),
+    async inspectContainer(id) {
+      const found = await unlessMissing(() => docker.getContainer(id).inspect())
+      return found && { ...found, Config: { ...found.Config, Labels: labelsFromEngine(found.Config.Labels) } }
+    },
     async writtenBytes(id) {
       const found = await call(() => docker.listContainers({ all: true, size: true, filters: { id: [id] } }))
       return (found[0] as { SizeRw?: number } | undefined)?.SizeRw ?? 0
     },
-    listContainers: (labels) => call(() => docker.listContainers({ all: true, filters: { label: pairs(labels) } })),
+    async listContainers(labels) {
+      const found = await call(() => docker.listContainers({ all: true, filters: { label: pairs(labels) } }))
+      return found.map((container) => ({ ...container, Labels: labelsFromEngine(container.Labels) }))
+    },
 
     async exec(id, command, options) {
       const exec = await call(() =>
@@ -207,7 +222,7 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       )) as unknown as Readable
       signal.addEventListener('abort', () => stream.destroy(), { once: true })
       for await (const line of lines(stream))
-        yield { labels: JSON.parse(line.toString('utf8')).Actor?.Attributes ?? {} }
+        yield { labels: labelsFromEngine(JSON.parse(line.toString('utf8')).Actor?.Attributes) }
     },
 
     async inspectImage(image) {
@@ -233,6 +248,14 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       })
     },
   }
+}
+
+/** No list of the kubelet shows a container with the old labels, so it must not keep the name that a new one needs. */
+async function removeIfOld(docker: Docker, name: string): Promise<boolean> {
+  const found = await unlessMissing(() => docker.getContainer(name).inspect())
+  if (!found || !hasOldLabels(found.Config.Labels)) return false
+  await tolerate([404, 409], () => docker.getContainer(found.Id).remove({ force: true, v: true }))
+  return true
 }
 
 /** In Docker, a container that joins the network of another one gets its hostname, too. Podman must be told so. */
@@ -282,7 +305,7 @@ const NEVER_DETACH = 'ctrl-^,ctrl-@,ctrl-^,ctrl-@'
 const TELLING_EVENTS = ['die', 'oom', 'pause', 'unpause', 'destroy'] as const
 
 const pairs = (labels: Readonly<Record<string, string>>) =>
-  Object.entries(labels).map(([key, value]) => `${key}=${value}`)
+  Object.entries(labelsForEngine(labels)).map(([key, value]) => `${key}=${value}`)
 
 async function call<T>(run: () => Promise<T>): Promise<T> {
   try {
