@@ -1,7 +1,8 @@
-import { describe, expect, it } from 'vitest'
+import { spawnSync } from 'node:child_process'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 import type { ClusterLayout } from '../network/layout.ts'
-import { planComponents } from './components.ts'
+import { nodeOptionsOf, planComponents } from './components.ts'
 
 const layout: ClusterLayout = {
   network: { subnet: '10.244.0.0/16', gateway: '10.244.0.1' },
@@ -98,4 +99,20 @@ describe('the name of a cluster', () => {
       expect(() => clusterDirectory(name, '/x')).toThrow(/cannot name a cluster/)
     },
   )
+})
+
+describe("a company's setting that Node shall trust the system's certificates", () => {
+  it('does not keep this Node from running a component', () => {
+    const { flags, environment } = nodeOptionsOf('etcd')
+    const env = { ...process.env, NODE_USE_SYSTEM_CA: '1', ...environment }
+    const { status, stderr } = spawnSync(process.execPath, [...flags, '--eval', ''], { env, encoding: 'utf8' })
+    expect(status, stderr).toBe(0)
+  })
+
+  it('is turned off where Node knows it, but not for the Node of the host container', () => {
+    vi.spyOn(process, 'allowedNodeEnvironmentFlags', 'get').mockReturnValue(new Set(['--use-system-ca']))
+    onTestFinished(() => void vi.restoreAllMocks())
+    expect(nodeOptionsOf('etcd').flags).toContain('--no-use-system-ca')
+    expect(nodeOptionsOf('etcd', false).flags).not.toContain('--no-use-system-ca')
+  })
 })

@@ -127,13 +127,21 @@ export function isOfNode({ program }: Component): boolean {
 /**
  * How Node.js runs a program. The API server calls webhooks, and the kubelet runs credential helpers, which call registries. The other
  * programs talk only within the cluster. They do not read the public certificate authorities, which takes longer than the rest of Node's start.
+ *
+ * @param isThisNode false for the Node in the host container, which may know other flags, and does not get the user's variables
  */
-export function nodeOptionsOf(program: Program): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
+export function nodeOptionsOf(
+  program: Program,
+  isThisNode = true,
+): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
   // DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it.
   const flags = ['--disable-warning=DEP0123']
   if (program === 'kube-apiserver' || program === 'kubelet') return { flags, environment: {} }
   const environment = { NODE_EXTRA_CA_CERTS: undefined, SSL_CERT_FILE: '', SSL_CERT_DIR: '' }
-  return { flags: [...flags, '--use-openssl-ca'], environment }
+  flags.push('--use-openssl-ca')
+  // Companies set NODE_USE_SYSTEM_CA or --use-system-ca. Node 26 refuses to start with two sources of authorities.
+  if (isThisNode && process.allowedNodeEnvironmentFlags.has('--use-system-ca')) flags.push('--no-use-system-ca')
+  return { flags, environment }
 }
 
 type Member = ClusterLayout['etcdMembers'][number]
