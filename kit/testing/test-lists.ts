@@ -20,7 +20,7 @@ export const slow = [
   'checker/grade/partial-credit.test.ts',
   'kit/cluster/tests/{real-components,real-etcd,sleep,start-and-stop,stubs}.wire.test.ts',
   'kit/cluster/tests/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
-  'kit/cluster/{small,host,network}/*.docker.test.ts',
+  'kit/cluster/{small,host,network,readiness}/*.docker.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
   'checker/lessons-in-sandbox.test.ts',
   'kit/workshop/cli/{incident,lesson}.wire.test.ts',

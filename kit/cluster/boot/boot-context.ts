@@ -6,8 +6,8 @@ import type { BootJournal } from '../readiness/boot-journal.ts'
 import type { BootOptions } from './boot-options.ts'
 import type { StoppableSteps } from './stoppable-steps.ts'
 
-/** `host` comes only where the components run in a container. */
-export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes'
+/** `host` comes only where the components run in a container, and `pods` only with real containers. */
+export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes' | 'pods'
 /** Called when a phase begins, and with a detail whenever there is news within it. */
 export type ReportProgress = (phase: BootPhase, detail?: string) => void
 

@@ -5,16 +5,17 @@
  * Guarantee: `stop` undoes all that a boot has started, also in the middle of it.
  */
 import { rmSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { ensureCredentials } from '../certificates/credentials.ts'
 import { bundlePrograms } from '../components/bundle-programs.ts'
-import { LAB_OF_PROGRAM } from '../components/components.ts'
+import { LAB_OF_PROGRAM, type Program } from '../components/components.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '../data/cluster-directory.ts'
-import { recordFailure, recordStart } from '../data/last-start.ts'
+import { type PodCheck, recordFailure, recordStart } from '../data/last-start.ts'
 import { isGone } from '../data/other-folders.ts'
+import { createEngineClient } from '../engine/engine-client.ts'
 import { engineAddress, isEngineHere } from '../engine/engine-place.ts'
 import { ensureDockerEngine } from '../engine/ensure-docker-engine.ts'
 import { ensureHostImage } from '../host/host-image.ts'
@@ -39,12 +40,26 @@ import { prepareImages, startNodeContainers } from './node-containers.ts'
 import { publishDns } from './publish-dns.ts'
 import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
+import { tryPods } from './try-pods.ts'
 
-export type BootResult =
-  /** Each limitation comes with its remedy. */
-  | { readonly ready: true; readonly limits: readonly string[] }
-  /** The cause, as far as the components' logs tell. */
-  | { readonly ready: false; readonly diagnosis: Diagnosis }
+export type BootResult = {
+  /** The components that keep exiting, by their names. */
+  readonly exiting: ReadonlyMap<string, Diagnosis>
+  /** Undefined if the pods are simulated. */
+  readonly podCheck: PodCheck | undefined
+} & (
+  | {
+      /** The nodes are ready, and the cluster stays up. */
+      readonly ready: true
+      /** Each limitation comes with its remedy. */
+      readonly limits: readonly string[]
+    }
+  | {
+      readonly ready: false
+      /** The cause, as far as the components' logs tell. */
+      readonly diagnosis: Diagnosis
+    }
+)
 
 export interface Cluster {
   readonly directory: ClusterDirectory
@@ -62,6 +77,7 @@ const READY_TIMEOUT_MS = 240_000
 /** A learner's code may never get there. */
 const OWN_CONTROLLERS_TIMEOUT_MS = 30_000
 const FOLDER_CHECK_MS = 500
+const SECOND_EXIT_TIMEOUT_MS = 5_000
 
 export function createCluster(options: BootOptions): Cluster {
   const directory = clusterDirectory(options.name, options.base)
@@ -92,9 +108,11 @@ export function createCluster(options: BootOptions): Cluster {
       const journal = new BootJournal(directory)
       const limits: string[] = []
       const warn = (limitation: string) => void limits.push(limitation)
-      const docker = createDockerClient()
-      const ready = await runBoot({ options, directory, controlSocket, docker, steps, journal, report, warn, giveUp })
-      return ready ? { ready, limits } : { ready, diagnosis: journal.diagnose() }
+      const docker = createEngineClient()
+      const boot: Boot = { options, directory, controlSocket, docker, steps, journal, report, warn, giveUp }
+      const { ready, podCheck } = await runBoot(boot)
+      const findings = { podCheck, exiting: journal.exiting() }
+      return ready ? { ready, limits, ...findings } : { ready, diagnosis: journal.diagnose(), ...findings }
     },
     async stop() {
       await steps.stop()
@@ -103,8 +121,8 @@ export function createCluster(options: BootOptions): Cluster {
   }
 }
 
-/** Returns whether the cluster has become ready. A step that is not awaited at once runs beside the next ones. */
-async function runBoot(boot: Boot): Promise<boolean> {
+/** A step that is not awaited at once runs beside the next ones. */
+async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck | undefined }> {
   const { options, directory, docker, steps, report } = boot
   const withDocker = options.runtime === 'docker'
 
@@ -162,16 +180,38 @@ async function runBoot(boot: Boot): Promise<boolean> {
   report('components')
   const startedMs = await (host?.now() ?? Date.now())
   await steps.run(() => startComponents(boot, layout, nodeContainers, host))
+  const checking = withDocker ? steps.run(() => tryPods(boot, layout, host)) : undefined
   await shopImages
 
   report('nodes')
+  const ready = await waitForComponents(boot, layout, startedMs, await nodeContainers)
+  if (checking) report('pods')
+  const podCheck = await checking
+  if (ready) await waitForSecondExit(boot)
+  return { ready, podCheck }
+}
+
+/** Returns whether the cluster has become ready. */
+async function waitForComponents(
+  boot: Boot,
+  layout: ClusterLayout,
+  startedMs: number,
+  nodeContainers: readonly string[],
+): Promise<boolean> {
+  const { options, directory, steps } = boot
   if (!(await waitForNodes(boot, layout, startedMs))) return false
-  if (isAllSmall(options.small)) return waitForServiceRules(boot, await nodeContainers)
+  if (isAllSmall(options.small)) return waitForServiceRules(boot, nodeContainers)
   await publishDns(loadKubeconfig(directory.kubeconfig), layout).catch((error: unknown) =>
     boot.warn(`Pods have no DNS: the Service kube-dns could not be written. ${describeError(error)}`),
   )
   await waitForControllers(boot, layout)
-  return !steps.stopped && waitForServiceRules(boot, await nodeContainers)
+  return !steps.stopped && waitForServiceRules(boot, nodeContainers)
+}
+
+/** Only the second exit shows that a component keeps exiting. A start without any exit does not wait here. */
+async function waitForSecondExit({ journal, steps }: Boot): Promise<void> {
+  const deadlineMs = Date.now() + SECOND_EXIT_TIMEOUT_MS
+  while (journal.hasSingleExit() && !steps.stopped && Date.now() < deadlineMs) await sleep(100)
 }
 
 /** A new cluster may have a predecessor in the same place, whose folder was deleted without its volume. */
@@ -203,13 +243,13 @@ function waitForNodes(boot: Boot, { nodes }: ClusterLayout, sinceMs: number): Pr
       boot.journal.progress = reason
       boot.report('nodes', reason)
     },
-    hopeless: () => isHopeless(boot),
+    hopeless: () => isHopeless(boot, ['etcd', 'kube-apiserver', 'kubelet']),
   })
 }
 
 /** A cluster without working controllers is still of use, so it starts with a warning. */
 async function waitForControllers(boot: Boot, { nodes }: ClusterLayout): Promise<void> {
-  const { options, directory, steps, warn } = boot
+  const { options, directory, steps, journal, warn } = boot
   const program = 'kube-controller-manager'
   if (options.without?.includes(program) || options.small?.includes(LAB_OF_PROGRAM[program])) return
   const areAccepted = await untilPodsAreAccepted({
@@ -217,7 +257,7 @@ async function waitForControllers(boot: Boot, { nodes }: ClusterLayout): Promise
     nodes: nodes.map(({ name }) => name),
     timeoutMs: options.mine ? OWN_CONTROLLERS_TIMEOUT_MS : READY_TIMEOUT_MS,
     report: (reason) => boot.report('nodes', reason),
-    hopeless: () => steps.stopped,
+    hopeless: () => steps.stopped || journal.hasGivenUp(program),
   })
   if (areAccepted) return
   warn(
@@ -235,10 +275,11 @@ async function waitForServiceRules(boot: Boot, nodeContainers: readonly string[]
     proxyMode,
     isDual: ipFamily === 'dual',
     timeoutMs: READY_TIMEOUT_MS,
-    hopeless: () => isHopeless(boot),
+    hopeless: () => isHopeless(boot, ['kube-proxy']),
   })
 }
 
-function isHopeless({ steps, journal }: Boot): boolean {
-  return steps.stopped || journal.isHopeless()
+/** @param needed the programs whose work the boot is waiting for */
+function isHopeless({ steps, journal }: Boot, needed: readonly Program[]): boolean {
+  return steps.stopped || needed.some((program) => journal.hasGivenUp(program)) || journal.isHopeless()
 }

@@ -14,6 +14,7 @@ import { createInterface } from 'node:readline'
 import { pipeline } from 'node:stream'
 import { describeError } from '#kit/contracts/log.ts'
 import { ensurePrograms } from '#loading/programs.ts'
+import type { PodCheck } from '../data/last-start.ts'
 import { accessToEngine, REFUSAL, SOCKET_IN_CONTAINER } from '../host/engine-socket.ts'
 import { createFileCopier } from '../host/file-copier.ts'
 import { CHORES, choresFolderOf, hostFiles } from '../host/host-files.ts'
@@ -23,6 +24,7 @@ import { RemoteProcess } from '../host/remote-process.ts'
 import type { ClusterLayout } from '../network/layout.ts'
 import { CLUSTER_LABEL, networkName } from '../network/network.ts'
 import type { SpawnComponent } from '../processes/supervisor.ts'
+import type { TestPodPlace } from '../readiness/test-pod.ts'
 import { openTunnel, type Tunnel } from '../tunnel/tunnel.ts'
 import type { Boot } from './boot-context.ts'
 
@@ -33,6 +35,8 @@ export interface HostContainer {
   now(): Promise<number>
   /** Appends to this file of the cluster what a component writes to its counterpart in the container. */
   follow(file: string): Promise<void>
+  /** Runs the check of pods in the container, with the socket and the files that the kubelets have. */
+  checkPods(place: TestPodPlace): Promise<PodCheck>
 }
 
 const ENDED = 'The container of the components has ended, as it does when the Docker engine stops or restarts.'
@@ -69,7 +73,7 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
 
   const copyFiles = createFileCopier(docker.getContainer(name), files.list)
   await copyFiles()
-  await prepare(boot, tunnel, ['node', files.chores, 'prepare', volume.path])
+  await prepare(boot, tunnel, ['node', files.chores, 'prepare'])
   for (const port of [layout.apiServerPort, ...layout.etcdMembers.map(({ clientPort }) => clientPort)]) {
     steps.onStop(await forwardPort(tunnel, port))
   }
@@ -94,6 +98,16 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
       const path = files.containerPathOf(file)
       const tail = await tunnel.run(['sh', '-c', 'exec busybox tail -n +1 -F "$0" 2>/dev/null', path])
       tail.output.pipe(createWriteStream(file, { flags: 'a', mode: 0o600 }))
+    },
+    async checkPods(place) {
+      const placeThere = { ...place, kubeletFolder: files.containerPathOf(place.kubeletFolder) }
+      const program = await tunnel.run(['node', files.chores, 'check-pods', JSON.stringify(placeThere)])
+      let output = ''
+      for await (const line of createInterface({ input: program.output })) {
+        if (line.startsWith('{')) return JSON.parse(line)
+        output += `${line}\n`
+      }
+      throw new Error(`The check has ended without a result. ${output}`.trim())
     },
   }
 }

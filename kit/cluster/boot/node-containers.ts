@@ -7,6 +7,7 @@ import { nodeNetworkV6 } from '../network/dual-stack.ts'
 import { containerReachesHost, firewallWarning } from '../network/host-access.ts'
 import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
+import { removeOldPods } from '../network/remove-cluster.ts'
 import type { Boot } from './boot-context.ts'
 
 type Addresses = Pick<NodeLayout, 'ip' | 'podCidr'>
@@ -30,9 +31,11 @@ export async function startNodeContainers(
 ): Promise<readonly string[]> {
   const { docker, warn } = boot
   const { gateway, subnet } = layout.network
+  await removeOldPods(docker, layout.dockerName!)
   const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
-  if (node && !inContainer && !(await containerReachesHost(docker, node, gateway))) warn(firewallWarning(subnet))
+  if (node && !inContainer && (await containerReachesHost(docker, node, gateway)) === false)
+    warn(firewallWarning(subnet))
   const ignoredLimits = ignoredLimitsWarning(await docker.info())
   if (ignoredLimits) warn(ignoredLimits)
   return containers

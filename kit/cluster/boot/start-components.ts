@@ -46,7 +46,7 @@ export async function startComponents(
 }
 
 function startProcesses(
-  { options, directory, steps, controlSocket, giveUp }: Boot,
+  { options, directory, steps, controlSocket, journal, giveUp }: Boot,
   layout: ClusterLayout,
   components: readonly Component[],
   host?: HostContainer,
@@ -57,7 +57,7 @@ function startProcesses(
     components,
     commandFor: ({ program }) => [
       process.execPath,
-      ...nodeOptionsOf(program).flags,
+      ...nodeOptionsOf(program, !host).flags,
       programFile(directory, program, options.small),
     ],
     environmentFor: (component) => ({ ...nodeOptionsOf(component.program).environment, ...tracing?.(component) }),
@@ -68,6 +68,7 @@ function startProcesses(
       ...(host && { container: host.name }),
     },
     spawn: host?.spawn,
+    onExit: (name, how) => journal.noteExit(name, how),
     onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
   })
   steps.onStop(() => supervisor.stop())

@@ -1,7 +1,8 @@
 /**
  * Steps that can be interrupted: after a Ctrl-C during the creation of a container, the container must be removed.
  *
- * Guarantee: when `stop` resolves, no step is running, none will start, and all clean-ups have run.
+ * Guarantee: when `stop` resolves, no step is running, none will start, and all clean-ups have run. A clean-up that
+ * fails does not keep the others from running.
  */
 class Interrupted extends Error {
   override readonly name = 'Interrupted'
@@ -11,7 +12,10 @@ class Interrupted extends Error {
 export class StoppableSteps {
   readonly #underWay = new Set<Promise<unknown>>()
   readonly #cleanUps: (() => unknown)[] = []
+  readonly #stopper = new AbortController()
   #stopping: Promise<void> | undefined
+  /** Is aborted when somebody wants to stop. */
+  readonly signal = this.#stopper.signal
 
   get stopped(): boolean {
     return this.#stopping !== undefined
@@ -38,8 +42,17 @@ export class StoppableSteps {
 
   stop(): Promise<void> {
     this.#stopping ??= Promise.allSettled(this.#underWay).then(async () => {
-      for (const cleanUp of this.#cleanUps.toReversed()) await cleanUp()
+      const errors: unknown[] = []
+      for (const cleanUp of this.#cleanUps.toReversed()) {
+        try {
+          await cleanUp()
+        } catch (error) {
+          errors.push(error)
+        }
+      }
+      if (errors.length > 0) throw errors[0]
     })
+    this.#stopper.abort()
     return this.#stopping
   }
 }

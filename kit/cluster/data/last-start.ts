@@ -11,7 +11,15 @@ export interface LastStart {
   readonly engine: string
   /** Why the cluster has stopped by itself. */
   readonly failure?: string
+  /** Absent until the check has ended, and in what earlier versions wrote. */
+  readonly podCheck?: PodCheck & { readonly checkedAt: string }
 }
+
+/** What the start has found out with its test pod: see ../readiness/pod-check.ts. */
+export type PodCheck =
+  | { readonly result: 'passed' }
+  /** The message says what happened, and what to do. */
+  | { readonly result: 'failed' | 'not checked'; readonly message: string }
 
 type Place = Pick<ClusterDirectory, 'root'>
 
@@ -27,11 +35,19 @@ export function recordStart(place: Place, engine: string): void {
 
 /** @param failure undefined removes the recorded one */
 export function recordFailure(place: Place, failure: string | undefined): void {
+  addToRecord(place, { failure })
+}
+
+export function recordPodCheck(place: Place, podCheck: PodCheck): void {
+  addToRecord(place, { podCheck: { ...podCheck, checkedAt: new Date().toISOString() } })
+}
+
+function addToRecord(place: Place, news: object): void {
   const lastStart = lastStartOf(place)
   try {
-    if (lastStart) writeJsonFile(recordFile(place), { ...lastStart, failure })
+    if (lastStart) writeJsonFile(recordFile(place), { ...lastStart, ...news })
   } catch {
-    // A full disk must not keep the cluster from stopping.
+    // A full disk must not keep the cluster from starting or stopping.
   }
 }
 

@@ -19,8 +19,12 @@ const FIREWALL_TIMEOUT_SECONDS = 3
 /** An image made without busybox may lack `nc`. Then nothing is known against the firewall. */
 const COMMAND_NOT_FOUND = 127
 
-/** Whether a program in the container reaches one on this machine. */
-export async function containerReachesHost(docker: Dockerode, container: string, gateway: string): Promise<boolean> {
+/** Whether a program in the container reaches one on this machine. Undefined if that cannot be tried. */
+export async function containerReachesHost(
+  docker: Dockerode,
+  container: string,
+  gateway: string,
+): Promise<boolean | undefined> {
   const server = await listenOn(gateway)
   if (!server) return false
   const reached = new Promise<boolean>((resolve) => server.once('connection', () => resolve(true)))
@@ -31,9 +35,9 @@ export async function containerReachesHost(docker: Dockerode, container: string,
     async ({ exitCode }) => {
       // On a busy machine, the connection and the end of the call may be noticed together.
       await new Promise(setImmediate)
-      return exitCode === COMMAND_NOT_FOUND
+      return exitCode === COMMAND_NOT_FOUND ? undefined : false
     },
-    () => false,
+    () => undefined,
   )
   try {
     return await Promise.race([reached, gaveUp])

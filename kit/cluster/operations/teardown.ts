@@ -10,10 +10,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { isAlive } from '#kit/system/processes.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
 import { lastStartOf, recordFailure } from '../data/last-start.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
+import { createEngineClient } from '../engine/engine-client.ts'
 import { engineAddress } from '../engine/engine-place.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { removeSecretsInVolume } from '../host/volume-data.ts'
@@ -42,7 +42,7 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
     await untilGone([running.supervisorPid], KILLED_GRACE_MS)
   }
   const processes = await killLeftoverProcesses(directory)
-  const docker = createDockerClient()
+  const docker = createEngineClient()
   const withDocker = await answers(docker)
   const containers = withDocker ? await removeClusterOf(docker, directory) : 0
   rmSync(directory.stateFile, { force: true })

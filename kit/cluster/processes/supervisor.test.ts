@@ -47,6 +47,21 @@ describe('the supervisor', () => {
     expect(readFileSync(directory.logFile('part'), 'utf8')).toContain('was killed by SIGKILL')
   })
 
+  it('ends its stop even if the end of a killed component is never reported', async () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const child = Object.assign(new EventEmitter(), { pid: 7, exitCode: null, signalCode: null, kill: vi.fn() })
+    const components: Component[] = [{ name: 'part', program: 'etcd', args: [] }]
+    const options = { directory, components, commandFor: () => ['etcd'] as const, spawn: () => child }
+    const stopped = vi.fn()
+    void startSupervisor({ ...options, about: { runtime: 'fake' } })
+      .stop()
+      .then(stopped)
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(child.kill.mock.calls).toEqual([['SIGTERM'], ['SIGKILL']])
+    expect(stopped).toHaveBeenCalled()
+  })
+
   it('keeps a component down that is stopped while it waits for its restart', async () => {
     vi.useFakeTimers()
     onTestFinished(() => void vi.useRealTimers())

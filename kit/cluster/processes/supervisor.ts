@@ -2,7 +2,7 @@
  * Runs the cluster's processes and brings back the ones that die, as an init system does for the real components.
  *
  * Guarantees: a component that exits is started again, at once the first time, later with a growing pause; each process
- * writes to its own log file; `stop` returns only when none is left; `state.json` always names every live process, so that
+ * writes to its own log file; `stop` returns when each has ended, or was killed some seconds ago; `state.json` always names every live process, so that
  * `cluster down` can clean up even after this process itself was killed. Only a component that the user has stopped
  * stays down.
  */
@@ -51,9 +51,11 @@ export type Supervisor = ReturnType<typeof startSupervisor>
 const RESTART_FIRST_MS = 100
 const RESTART_LAST_MS = 5_000
 /** A component that ran this long is healthy: its next restart is quick again. */
-const HEALTHY_AFTER_MS = 10_000
+export const HEALTHY_AFTER_MS = 10_000
 /** How long a component may take to stop before it is killed. */
 const STOP_GRACE_MS = 3_000
+/** The end of a process in a container is never reported if the engine hangs. */
+const KILLED_GRACE_MS = 5_000
 /** Clients stop before their server, so that a leader can release its Lease. */
 const STOP_PHASES: readonly ((component: Component) => boolean)[] = [
   ({ program }) => program !== 'kube-apiserver' && program !== 'etcd',
@@ -203,8 +205,10 @@ function stopChild(child: ComponentProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
   return new Promise((resolve) => {
     const kill = setTimeout(() => child.kill('SIGKILL'), STOP_GRACE_MS)
+    const giveUp = setTimeout(resolve, STOP_GRACE_MS + KILLED_GRACE_MS)
     child.once('exit', () => {
       clearTimeout(kill)
+      clearTimeout(giveUp)
       resolve()
     })
     child.kill('SIGTERM')

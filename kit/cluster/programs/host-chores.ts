@@ -1,28 +1,28 @@
 /**
  * Process entry: what only a program inside the host container can do (see host-container.ts).
  *
- * `prepare VOLUME` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST DATA`
+ * `prepare` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST DATA`
  * removes the cluster when its starter is gone. `remove-secrets DATA` removes only the files of pods' Secrets and tokens.
+ * `check-pods PLACE` runs the test pod. Its argument and its result are JSON.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { describeError } from '#kit/contracts/log.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
+import { createEngineClient } from '../engine/engine-client.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { runProgram } from '../images/host-program.ts'
-import { PAUSE_IMAGE } from '../images/recipes.ts'
-import { runInContainer } from '../images/run-in-container.ts'
 import { removeCluster } from '../network/remove-cluster.ts'
+import { checkPods } from '../readiness/pod-check.ts'
 
 /** It needs the parts of the kernel that the rule of a Service needs. No chain leads to it. */
 const TEST_RULE =
   'iptables -t nat -N TEST && iptables -t nat -A TEST -p tcp -m statistic --mode random --probability 0.5 ' +
   '-j DNAT --to-destination 127.0.0.1'
 
-const docker = createDockerClient()
+const docker = createEngineClient()
 const [chore, ...args] = process.argv.slice(2) as [string, string, string, string]
 try {
-  if (chore === 'prepare') await prepare(args[0])
+  if (chore === 'prepare') await prepare()
+  else if (chore === 'check-pods') console.log(JSON.stringify(await checkPods(docker, JSON.parse(args[0]))))
   else if (chore === 'remove-secrets') await removeSecretsInFolder(args[0])
   else await cleanUp(...args)
 } catch (error) {
@@ -30,13 +30,12 @@ try {
   process.exitCode = 1
 }
 
-async function prepare(volume: string): Promise<void> {
+async function prepare(): Promise<void> {
   await docker.ping().catch((error: unknown) => {
     throw new Error(`A container may not use the socket of this Docker engine: ${describeError(error)}`)
   })
   await chooseIptables()
   await ensureImages(docker, ({ reference, step }) => console.log(`progress: ${step} ${reference}`))
-  await checkMounts(volume)
 }
 
 /** iptables has two backends, and a kernel may have only one. The node image gets the one that is chosen here. */
@@ -48,30 +47,6 @@ async function chooseIptables(): Promise<void> {
   await runProgram('update-alternatives', ['--set', 'ip6tables', '/usr/sbin/ip6tables-legacy'])
   if (switched.ok && (await tryRule()).ok) return
   throw new Error(`The kernel of this Docker engine takes no iptables rule for a Service: ${usual.stderr.trim()}`)
-}
-
-/** Kubelets give pods their files by such paths. An engine that rewrites paths would give them empty folders. */
-async function checkMounts(volume: string): Promise<void> {
-  const folder = `${volume}/mount-check`
-  if (existsSync(`${folder}/passed`)) return
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(`${folder}/file`, '')
-  const command = ['sh', '-c', 'test -e /check/file']
-  const { exitCode } = await runInContainer(docker, {
-    image: PAUSE_IMAGE,
-    command,
-    label: {},
-    access: { Binds: [`${folder}:/check`] },
-  })
-  if (exitCode !== 0) {
-    throw new Error(
-      `This Docker engine cannot mount ${folder}, a folder of its own volume, so pods would get empty volumes. ` +
-        "Probably its socket is a proxy that rewrites paths. Put the path of the engine's own socket into the " +
-        'environment variable CLUSTER_ENGINE_SOCKET. You can also use another engine, such as Docker Engine installed ' +
-        'in WSL2, or simulate the pods: npm start -- --runtime fake',
-    )
-  }
-  writeFileSync(`${folder}/passed`, '')
 }
 
 /** The engine removes the host container itself, when this program has ended. */

@@ -1,18 +1,31 @@
 /**
- * Reads the logs of this boot, and finds the reason why nodes are not ready.
+ * Reads the logs of this boot, counts the exits of its components, and finds the reason why nodes are not ready.
  */
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
-import type { Component } from '../components/components.ts'
+import type { Component, Program } from '../components/components.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
-import { type ComponentLog, type Diagnosis, diagnose } from './diagnosis.ts'
+import { HEALTHY_AFTER_MS } from '../processes/supervisor.ts'
+import { type ComponentLog, type Diagnosis, diagnose, diagnoseExits } from './diagnosis.ts'
 
 /** A slow machine gets more time than a component that complains. */
 const TIMEOUT_WITH_ERRORS_MS = 60_000
 const READ_EVERY_MS = 500
+/** A single exit can be an accident. */
+const EXITS_TO_REPORT = 2
+const EXITS_TO_GIVE_UP = 5
+
+/** The exits of a component since it last ran for a while. */
+interface Exits {
+  readonly count: number
+  readonly lastMs: number
+  /** Of the last one: "exited with code 9". */
+  readonly how: string
+}
 
 export class BootJournal {
   readonly #directory: ClusterDirectory
   #starts: readonly { readonly component: Component; readonly offset: number }[] = []
+  readonly #exits = new Map<string, Exits>()
   #startedMs = 0
   #lastReadMs = 0
   /** How far the nodes are, in one clause. */
@@ -29,6 +42,27 @@ export class BootJournal {
       component,
       offset: logEnd(this.#directory.logFile(component.name)),
     }))
+  }
+
+  noteExit(component: string, how: string): void {
+    this.#exits.set(component, { count: this.#exitsInARow(component) + 1, lastMs: Date.now(), how })
+  }
+
+  /** One diagnosis for each component that keeps exiting, by its name. */
+  exiting(): Map<string, Diagnosis> {
+    const logs = this.#logs().filter(({ keepsExiting }) => keepsExiting)
+    return new Map(logs.map((log) => [log.component.name, diagnoseExits(log, this.#directory.name)]))
+  }
+
+  /** Whether a component has exited a moment ago, for the first time. It may be about to do so again. */
+  hasSingleExit(): boolean {
+    return [...this.#exits.keys()].some((component) => this.#exitsInARow(component) === 1)
+  }
+
+  /** Whether all processes of this program exit again and again, so that it is useless to wait for their work. */
+  hasGivenUp(program: Program): boolean {
+    const starts = this.#starts.filter(({ component }) => component.program === program)
+    return starts.length > 0 && starts.every(({ component }) => this.#exitsInARow(component.name) >= EXITS_TO_GIVE_UP)
   }
 
   diagnose(): Diagnosis {
@@ -48,10 +82,17 @@ export class BootJournal {
     return nowMs - this.#startedMs > TIMEOUT_WITH_ERRORS_MS && diagnose(this.#logs()) !== undefined
   }
 
+  #exitsInARow(component: string): number {
+    const exits = this.#exits.get(component)
+    return exits && Date.now() - exits.lastMs < HEALTHY_AFTER_MS ? exits.count : 0
+  }
+
   #logs(): ComponentLog[] {
     return this.#starts.map(({ component, offset }) => ({
       component,
       text: readLogSince(this.#directory.logFile(component.name), offset),
+      keepsExiting:
+        this.#exitsInARow(component.name) >= EXITS_TO_REPORT ? this.#exits.get(component.name)?.how : undefined,
     }))
   }
 }

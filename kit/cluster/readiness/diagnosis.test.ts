@@ -35,6 +35,18 @@ describe('the diagnosis of a failed start', () => {
     expect(diagnose([log('etcd', `error etcd-1 could not start: ${message}`)])?.cause).toContain(cause)
   })
 
+  it('quotes the last run of a component that keeps exiting, and does not blame those that wait for it', () => {
+    const exit = '2026-12-18T21:46:42.965Z warn  supervisor etcd exited with code 1; starting it again in 100 ms'
+    const text = ['an earlier run', exit, 'Error: odd thing', '    at first', '    at second', exit, 'the next run']
+    const etcd = { ...log('etcd'), text: text.join('\n'), keepsExiting: 'exited with code 1' }
+    const diagnosis = diagnose([log('kube-apiserver', 'error kube-apiserver could not start: ECONNREFUSED'), etcd])
+    expect(diagnosis?.cause.split('\n')).toEqual([
+      'etcd keeps exiting. The last time, it exited with code 1. Its log ends with:',
+      '    Error: odd thing',
+      '        at first',
+    ])
+  })
+
   it('quotes the last error if it does not know the cause, and names the log', () => {
     const diagnosis = diagnose([
       log('etcd', 'error etcd first', 'error etcd could not start: odd thing', 'info  etcd bye'),

@@ -1,8 +1,8 @@
 /**
- * Why a cluster does not become ready, in one sentence, with the way out.
+ * Why a cluster does not become ready, with the way out.
  *
- * Everything waits for etcd, then for the API server, then for the kubelets and kube-proxies. So the first of them that complains has
- * the cause: its last error since the start. What people meet often has a sentence of its own here.
+ * Everything waits for etcd, then for the API server, then for the kubelets and kube-proxies. So the first of them that
+ * complains or keeps exiting has the cause: its last error since the start, or the end of its log. What people meet often has a sentence of its own here.
  */
 import { describeError } from '#kit/contracts/log.ts'
 import type { Component, Program } from '../components/components.ts'
@@ -19,6 +19,8 @@ export interface Diagnosis {
 export interface ComponentLog {
   readonly component: Pick<Component, 'name' | 'program'>
   readonly text: string
+  /** How the component ended the last time, if it has done so several times in a row: "exited with code 9". */
+  readonly keepsExiting?: string | undefined
 }
 
 const IN_ORDER_OF_NEED: readonly Program[] = ['etcd', 'kube-apiserver', 'kubelet', 'kube-proxy']
@@ -26,8 +28,10 @@ const IN_ORDER_OF_NEED: readonly Program[] = ['etcd', 'kube-apiserver', 'kubelet
 /** @param clusterName for hints at commands */
 export function diagnose(logs: readonly ComponentLog[], clusterName = 'default'): Diagnosis | undefined {
   for (const program of IN_ORDER_OF_NEED) {
-    for (const { component, text } of logs) {
+    for (const log of logs) {
+      const { component, text } = log
       if (component.program !== program) continue
+      if (log.keepsExiting) return diagnoseExits(log, clusterName)
       const complaint = lastError(text)
       if (complaint) return explainError(complaint, component.name) ?? quote(complaint, component.name, clusterName)
     }
@@ -35,11 +39,27 @@ export function diagnose(logs: readonly ComponentLog[], clusterName = 'default')
   return undefined
 }
 
+/** Node may refuse to run a component, or its code may throw. Neither writes an error line, so the log's end is quoted. */
+export function diagnoseExits(
+  { component: { name }, text, keepsExiting }: ComponentLog,
+  clusterName: string,
+): Diagnosis {
+  const lines = lastLines(text)
+  const known = explainError(lastError(text) ?? lines.join('\n'), name)
+  const cause = [
+    `${name} keeps exiting. The last time, it ${keepsExiting}. Its log ${lines.length > 0 ? 'ends with:' : 'is empty.'}`,
+    ...lines.map((line) => `    ${line}`),
+    ...(known ? [known.cause] : []),
+  ]
+  return { cause: cause.join('\n'), remedy: known?.remedy ?? seeLog(name, clusterName) }
+}
+
 function quote(complaint: string, component: string, clusterName: string): Diagnosis {
-  return {
-    cause: `${component} says: ${complaint}`,
-    remedy: `See its log: npm run cluster -- logs ${component}${nameFlag(clusterName)}`,
-  }
+  return { cause: `${component} says: ${complaint}`, remedy: seeLog(component, clusterName) }
+}
+
+function seeLog(component: string, clusterName: string): string {
+  return `See its log: npm run cluster -- logs ${component}${nameFlag(clusterName)}`
 }
 
 type KnownCause = readonly [sign: RegExp, cause: (who: string, found: string) => string, remedy: string]
@@ -106,6 +126,20 @@ export function explained(error: unknown, who = 'This command'): string {
 /** As `createLog` writes a line: time, level, component, message. The supervisor's notes are warnings. */
 const LOG_LINE = /^\d{4}-\d\d-\d\dT\S+ (error|warn ) (.*)$/
 const DEATH = /was killed by SIGKILL|heap out of memory/
+
+const NOTE_OF_EXIT = /^\S+ warn {2}supervisor .*; starting it again .*$/m
+const STACK_FRAME = /^\s+at /
+const QUOTED_LINES = 8
+const QUOTED_LINE_LENGTH = 300
+
+/** What the component wrote before its last exit. Of a stack trace, only the first frame is kept. */
+function lastLines(text: string): string[] {
+  const lines = (text.split(NOTE_OF_EXIT).at(-2) ?? text).split(/\r?\n/).filter((line) => line.trim() !== '')
+  return lines
+    .filter((line, index) => !STACK_FRAME.test(line) || !STACK_FRAME.test(lines[index - 1] ?? ''))
+    .slice(-QUOTED_LINES)
+    .map((line) => line.slice(0, QUOTED_LINE_LENGTH))
+}
 
 /** Without time and name. */
 function lastError(text: string): string | undefined {

@@ -1,7 +1,7 @@
 /** How a cluster begins and ends on a machine with people at it. Real processes; pods only pretend, so no engine is needed. */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -45,6 +45,14 @@ const state = () => readJsonFile<ClusterState>(stateFile())!
 function components(): string[] {
   const lines = execFileSync('ps', ['-eo', 'args'], { encoding: 'utf8' }).split('\n')
   return lines.filter((line) => line.includes(join(folder.path, '.cluster')))
+}
+
+/** An environment in which Node ends this program before its first line. */
+function refusing(program: string): NodeJS.ProcessEnv {
+  const file = join(folder.path, 'refuse.cjs')
+  const refuse = "console.error('Node refuses an option.'); process.exit(9)"
+  writeFileSync(file, `if (process.argv[1]?.endsWith('/${program}.mjs')) { ${refuse} }`)
+  return { NODE_OPTIONS: `--require ${file}` }
 }
 
 // The running cluster needs Linux.
@@ -118,6 +126,9 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
       expect(starting.output()).not.toContain('Ready')
       process.kill(pid, 'SIGCONT')
       await starting.says(/Ready/)
+      const status = folder.run(['cluster', 'status'])
+      expect(await status.exitCode).toBe(1)
+      expect(status.output()).toContain('npm run cluster -- status --name late')
       await client.get(resources.serviceAccounts, { namespace: 'default', name: 'default' })
       const { spec } = await client.get<Node>(resources.nodes, { name: 'node-1' })
       expect(spec?.taints ?? []).toEqual([])
@@ -127,6 +138,21 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
       await folder.run(['cluster', 'down', '--name', 'late', '--delete-data']).exitCode
       await starting.exitCode
     }
+  })
+
+  it('blames etcd, and not the API server, if etcd keeps exiting', async () => {
+    const start = folder.run(['up', ...SMALL], refusing('etcd'))
+    expect(await start.exitCode).toBe(1)
+    expect(start.output()).toMatch(/^etcd-1 keeps exiting.* code 9.*\n +Node refuses an option\.$/m)
+    expect(start.output()).toMatch(/^✖ etcd, API server/m)
+    expect(start.output()).not.toMatch(/^✔ etcd/m)
+  })
+
+  it('stays up, but is not called Ready, if the scheduler keeps exiting', async () => {
+    const start = folder.run(['up', '--detach', ...SMALL], refusing('kube-scheduler'))
+    expect(await start.exitCode, start.output()).toBe(0)
+    expect(start.output()).toMatch(/kube-scheduler keeps exiting.*\n +Node refuses an option\./)
+    expect(start.output()).not.toContain('Ready')
   })
 
   it('is removed after Ctrl-C during a start in the background', async () => {

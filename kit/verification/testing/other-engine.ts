@@ -2,9 +2,9 @@
  * A second Docker engine, as Docker Desktop has it: its bridges are not on this machine, and it cannot see the kit's
  * folder. It has no network either. It needs root, and changes nothing outside its own namespaces and folder.
  */
-import { spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Dockerode from 'dockerode'
@@ -15,6 +15,9 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
 
 export const mayStartEngine = process.getuid?.() === 0 && spawnSync('dockerd', ['--version']).status === 0
+
+/** Whether packets between two containers pass the iptables rules of the engine's machine. */
+export const filtersBridges = () => existsSync('/proc/sys/net/bridge/bridge-nf-call-iptables')
 
 const START = `
   mount --make-rprivate /
@@ -35,8 +38,13 @@ export async function startOtherEngine() {
   await eventually(() => docker.ping(), START_TIMEOUT_MS)
   return {
     docker,
+    socket: join(home, 'docker.sock'),
     /** For DOCKER_HOST. */
     address: `unix://${home}/docker.sock`,
+    /** Changes the rules in the engine's own network namespace, which stands for a virtual machine. */
+    iptables(words: string): void {
+      execFileSync('nsenter', ['--net', '--target', String(engine.pid), 'iptables', '--wait', ...words.split(' ')])
+    },
     async stop(): Promise<void> {
       engine.kill()
       await ended

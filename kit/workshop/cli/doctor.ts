@@ -53,19 +53,28 @@ export async function main(args: string[]): Promise<number> {
 function print(findings: readonly Finding[], paint: Paint, width: number): void {
   const lines = ['']
   for (const { what, verdict, found, remedy } of findings) {
-    const mark = { fine: paint.good('✔'), limited: paint.open('○'), missing: paint.bad('✖') }[verdict]
+    const mark = { fine: paint.good('✔'), limited: paint.open('○'), failed: paint.bad('✖'), missing: paint.bad('✖') }[
+      verdict
+    ]
     lines.push(`  ${mark} ${padEnd(what, 16)}${found}`)
-    if (remedy) lines.push(...indent(wrap(remedy, width - 22), 20))
+    // An indented line is a command, which must stay in one piece.
+    for (const line of remedy?.split('\n') ?? []) {
+      lines.push(...indent(line.startsWith(' ') ? [line] : wrap(line, width - 22), 20))
+    }
   }
-  const missing = findings.filter((finding) => finding.verdict === 'missing')
-  const limited = findings.filter((finding) => finding.verdict === 'limited')
-  lines.push('')
-  const summary =
-    missing.length > 0
-      ? 'You can do the labs on this machine. Before you start a cluster, solve the problems marked ✖.'
-      : limited.length > 0
-        ? 'Nothing was found that prevents a cluster from starting. The lines marked ○ say what is optional, not tried yet, or good to know.'
-        : paint.good('This machine has everything.')
-  lines.push(...indent(wrap(summary, width - 4), 2))
+  lines.push('', ...indent(wrap(summaryOf(findings, paint), width - 4), 2))
   console.log(`${lines.join('\n')}\n`)
+}
+
+function summaryOf(findings: readonly Finding[], paint: Paint): string {
+  const has = (verdict: Finding['verdict']) => findings.some((finding) => finding.verdict === verdict)
+  if (has('missing'))
+    return 'You can do the labs on this machine. Before you start a cluster, solve the problems marked ✖.'
+  if (has('failed')) {
+    return 'You can do the labs on this machine. A cluster starts, but its pods will not work until you solve the problem marked ✖.'
+  }
+  if (has('limited')) {
+    return 'Nothing was found that prevents a cluster from starting. The lines marked ○ say what is optional, not tried yet, or good to know.'
+  }
+  return paint.good('This machine has everything.')
 }

@@ -40,7 +40,7 @@ import { judgeOwnComponents } from './finale/own-components.ts'
 import { createShop, readShopManifest, type ShopManifest } from './finale/shop-manifest.ts'
 import { waitForShop } from './finale/wait-for-shop.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
-import { explainThrown, failureOf } from './up/messages.ts'
+import { explainThrown, failureOf, findingsOf, paintFault } from './up/messages.ts'
 import { bootWithProgress } from './up/progress.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -107,8 +107,10 @@ async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest)
   const { directory } = cluster
   const docker = createDockerClient()
   const result = await bootWithProgress(cluster, flags)
-  if (!result.ready) return failureOf(directory, result.diagnosis)
-  for (const limit of result.limits) console.log(paint.open(limit))
+  if (!result.ready) return failureOf(directory, result)
+  const { limits, faults } = findingsOf(result)
+  for (const limit of limits) console.log(paint.open(limit))
+  for (const fault of faults) console.log(paintFault(fault))
   const layout = readJsonFile<ClusterLayout>(directory.layoutFile)!
   const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'finale')
   await createShop(client, manifest)

@@ -8,6 +8,7 @@ import {
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { adoptVolume, hasCluster, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
@@ -16,7 +17,6 @@ import { tearDown } from '#cluster/operations/teardown.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 
 export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
@@ -42,14 +42,14 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   if (sameNameElsewhere === '?' || (sameNameElsewhere && !isGone(sameNameElsewhere)))
     console.log(`Another cluster of this name was not stopped. It belongs to ${sameNameElsewhere}: stop it there.`)
   // A cluster with simulated pods needs no engine.
-  for (const leftover of await findLeftovers(createDockerClient(), clusterDirectories()).catch(() => [])) {
+  for (const leftover of await findLeftovers(createEngineClient(), clusterDirectories()).catch(() => [])) {
     if ([directory.root, sameNameElsewhere].includes(leftover.folder)) console.log(describeLeftover(leftover))
   }
 }
 
 /** @param name of a volume or network, as `doctor` shows it */
 export async function clean(name: string): Promise<void> {
-  const leftovers = await findLeftovers(createDockerClient(), clusterDirectories())
+  const leftovers = await findLeftovers(createEngineClient(), clusterDirectories())
   const leftover = leftovers.find((each) => each.name === name)
   if (!leftover) {
     const names = leftovers.map((each) => each.name).join(', ') || 'none'
@@ -68,7 +68,7 @@ export async function adopt({ name }: { name: string }, volume: string): Promise
     throw new UsageError(`The cluster "${name}" is running. Stop it first: npm run cluster -- down${nameFlag(name)}`)
   }
   const before = volumeOf(directory)?.name
-  await adoptVolume(createDockerClient(), directory, volume)
+  await adoptVolume(createEngineClient(), directory, volume)
   console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
   console.log('If the data is that of a small cluster, add --small to that start.')
   if (before && before !== volume) console.log(`The volume that it had before, ${before}, has not been changed.`)
@@ -80,7 +80,7 @@ async function deleteDataOf(directory: ClusterDirectory): Promise<string> {
   if (!hasCluster(directory))
     return `This folder has no cluster "${name}", so no data was deleted. --name chooses another one.`
   const hasOwnEtcd = readJsonFile<ClusterLayout>(layoutFile)?.etcdMembers?.length !== 0
-  const volumeNote = await removeOwnVolume(createDockerClient(), directory)
+  const volumeNote = await removeOwnVolume(createEngineClient(), directory)
   // A kubelet that was killed may have left a folder of the host mounted there.
   await unmountBelow(root)
   await deleteFolderOfPods(root)

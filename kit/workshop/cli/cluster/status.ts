@@ -1,9 +1,15 @@
 /** `npm run cluster -- status` and `kubeconfig`: whether a cluster runs, and how to reach it. */
 import { existsSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import {
+  type ClusterDirectory,
+  clusterDirectories,
+  clusterDirectory,
+  nameFlag,
+} from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { lastStartOf } from '#cluster/data/last-start.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { readLayout } from '#cluster/network/layout.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { orphanedComponents, readState, runningState, stoppedNote } from '#cluster/processes/running-state.ts'
@@ -14,7 +20,7 @@ import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { paintFault } from '../up/messages.ts'
 import { setVariable } from '../user-shell.mjs'
 
 const ANSWER_TIMEOUT_MS = 5_000
@@ -24,28 +30,34 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const state = await runningState(directory)
   const orphans = await orphanedComponents(directory)
   const nodes = state && (await nodesOf(directory))
-  if (json)
-    console.log(
-      JSON.stringify({ name, running: state !== undefined, ...state, nodes, ...(!state && { orphans }) }, null, 2),
-    )
+  const podCheck = state?.runtime === 'docker' ? lastStartOf(directory)?.podCheck : undefined
+  const summary = { name, running: state !== undefined, ...state, nodes, podCheck, ...(!state && { orphans }) }
+  if (json) console.log(JSON.stringify(summary, null, 2))
   else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes)}${etcdctlNote(directory)}`)
   else if (orphans.length > 0) console.log(orphanTable(name, orphans))
-  else console.log(notRunning(directory))
+  else console.log(await notRunning(directory))
   if (!state) process.exitCode = 1
   if (json || orphans.length > 0 || !lastStartOf(directory)) return
+  if (podCheck?.result === 'failed') console.log(`\nThe start has found a problem:\n${paintFault(podCheck.message)}`)
+  if (podCheck?.result === 'not checked') console.log(`\n${paint.open(podCheck.message)}`)
   // All else is said, so an engine that is off or hangs is no failure of this command.
   const deadline = setTimeout(() => process.exit(), ANSWER_TIMEOUT_MS)
-  const problem = await problemAtEngine(createDockerClient(), directory).catch(() => undefined)
+  const problem = await problemAtEngine(createEngineClient(), directory).catch(() => undefined)
   clearTimeout(deadline)
   if (problem) console.log(`\n${paint.open(problem)}`)
 }
 
-function notRunning(directory: ClusterDirectory): string {
+async function notRunning(directory: ClusterDirectory): Promise<string> {
   const lines = [`The cluster "${directory.name}" is not running. Start it with "${startCommand(directory)}".`]
   const failure = lastStartOf(directory)?.failure
   if (failure) lines.push(`It has stopped by itself. ${failure}`)
   else if (readState(directory))
     lines.push('It was cut off, for example by a restart of the machine, a crash or a move of its folder.')
+  for (const other of clusterDirectories()) {
+    // The state of another user's cluster cannot be read.
+    if (!(await runningState(other).catch(() => undefined))) continue
+    lines.push(`The cluster "${other.name}" is running: npm run cluster -- status --name ${other.name}`)
+  }
   return lines.join('\n')
 }
 

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import type Dockerode from 'dockerode'
 import { clusterDirectories } from '#cluster/data/cluster-directory.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { defaultGateway, isEngineHere } from '#cluster/engine/engine-place.ts'
 import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/engine/ensure-docker-engine.ts'
 import { accessToEngine, problemWithSocket, REFUSAL } from '#cluster/host/engine-socket.ts'
@@ -10,14 +11,17 @@ import { NODE_IMAGE } from '#cluster/images/recipes.ts'
 import { containerReachesHost, firewallWarning } from '#cluster/network/host-access.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import { isPodman } from '#kubelet/given/docker/docker-client.ts'
+import { type EngineInfo, engineMemory, productOf } from './engine-facts.ts'
 import { disk, type Finding, rights } from './machine.ts'
+import { pods } from './pods.ts'
 
 const WHAT = 'Docker engine'
 const WITHOUT_ENGINE = 'You can also start a cluster without Docker: npm start -- --runtime fake'
 
 export async function engine(): Promise<Finding[]> {
-  const docker = createDockerClient()
+  const docker = createEngineClient()
   const refusal = await refusalOf(docker)
   if (refusal) {
     const obstacle = await obstacleToInstalling(refusal)
@@ -33,23 +37,46 @@ export async function engine(): Promise<Finding[]> {
       ]
     return [{ what: WHAT, verdict: 'missing', found, remedy: `${obstacle} ${WITHOUT_ENGINE}` }]
   }
-  const { ServerVersion: version, DockerRootDir: storage, OSType: system } = await docker.info()
-  if (system === 'windows') return [{ what: WHAT, verdict: 'missing', found: version, remedy: WINDOWS_CONTAINERS }]
-  if (!(await isEngineHere(docker))) {
-    return [
-      { what: WHAT, verdict: 'fine', found: `${version}; the components will run in a container` },
-      await hostContainer(docker),
-      ...(await clusters(docker)),
-    ]
+  const findings: Finding[] = []
+  try {
+    for await (const finding of examine(docker)) findings.push(finding)
+  } catch (error) {
+    // What has been found so far still belongs in a bug report.
+    findings.push({
+      what: WHAT,
+      verdict: 'missing',
+      found: 'has failed',
+      remedy: `${describeError(error)} ${WITHOUT_ENGINE}`,
+    })
   }
-  const findings: Finding[] = [
-    { what: WHAT, verdict: 'fine', found: `${version}; the components will run on this machine` },
-  ]
-  const gateway = await defaultGateway(docker)
-  if (gateway) findings.push(await firewall(docker, gateway))
-  // An ordinary user may not look into the engine's folder, but at the disk that it is on.
-  if (existsSync(storage)) findings.push(disk("Docker's disk", storage))
-  return [...findings, ...(await clusters(docker))]
+  return findings
+}
+
+async function* examine(docker: Dockerode): AsyncGenerator<Finding> {
+  const info: EngineInfo = await docker.info()
+  if (info.OSType === 'windows') {
+    yield { what: WHAT, verdict: 'missing', found: info.ServerVersion, remedy: WINDOWS_CONTAINERS }
+    return
+  }
+  yield {
+    what: WHAT,
+    verdict: 'fine',
+    found: `${productOf(info, await isPodman(docker))}, version ${info.ServerVersion}`,
+  }
+  yield { what: 'Its system', verdict: 'fine', found: `${info.OperatingSystem}, ${info.Architecture}` }
+  yield { what: 'Its kernel', verdict: 'fine', found: `${info.KernelVersion}, cgroup v${info.CgroupVersion ?? 1}` }
+  yield engineMemory(info)
+  if (await isEngineHere(docker)) {
+    yield { what: 'Components', verdict: 'fine', found: 'will run on this machine' }
+    const gateway = await defaultGateway(docker)
+    if (gateway) yield await firewall(docker, gateway)
+    // An ordinary user may not look into the engine's folder, but at the disk that it is on.
+    if (existsSync(info.DockerRootDir)) yield disk("Docker's disk", info.DockerRootDir)
+  } else {
+    yield { what: 'Components', verdict: 'fine', found: 'will run in a container' }
+    yield await hostContainer(docker)
+  }
+  yield* await clusters(docker)
 }
 
 /** The clusters of this folder, and what those of deleted folders have left. */
@@ -57,7 +84,7 @@ async function clusters(docker: Dockerode): Promise<Finding[]> {
   // Another finding says if the data belongs to another user.
   if (rights().verdict !== 'fine') return []
   const own = clusterDirectories()
-  const findings: Finding[] = []
+  const findings = [await pods(own)]
   for (const directory of own) {
     const remedy = await problemAtEngine(docker, directory)
     if (remedy) findings.push({ what: 'Cluster', verdict: 'limited', found: directory.name, remedy })
@@ -83,12 +110,19 @@ async function hostContainer(docker: Dockerode): Promise<Finding> {
 async function firewall(docker: Dockerode, gateway: string): Promise<Finding> {
   const what = 'Firewall'
   const [image] = await docker.listImages({ filters: { reference: [NODE_IMAGE] } })
-  if (!image) return { what, verdict: 'fine', found: 'not checked yet: the first npm start does this' }
+  if (!image) return { what, verdict: 'limited', found: 'not tried yet', remedy: 'The first npm start tries it.' }
   const container = await docker.createContainer({ Image: NODE_IMAGE, Entrypoint: ['sleep', '60'] })
   try {
     await container.start()
-    if (await containerReachesHost(docker, container.id, gateway)) {
-      return { what, verdict: 'fine', found: 'containers can reach this machine' }
+    const reaches = await containerReachesHost(docker, container.id, gateway)
+    if (reaches) return { what, verdict: 'fine', found: 'containers can reach this machine' }
+    if (reaches === undefined) {
+      return {
+        what,
+        verdict: 'limited',
+        found: 'not tried',
+        remedy: 'The test needs "nc" in a node, which the package busybox-static has.',
+      }
     }
     return { what, verdict: 'limited', found: 'containers cannot reach this machine', remedy: firewallWarning() }
   } finally {

@@ -15,23 +15,27 @@ import { shellWord } from '../user-shell.mjs'
 /** One thing that something needs, and whether this machine has it. */
 export interface Finding {
   readonly what: string
-  /** `limited`: something optional is missing. */
-  readonly verdict: 'fine' | 'limited' | 'missing'
+  /** `limited`: something is optional, or not tried. `failed`: a cluster starts, but its pods do not work. */
+  readonly verdict: 'fine' | 'limited' | 'failed' | 'missing'
   readonly found: string
   /** What to do; only when it is not fine. */
   readonly remedy?: string
 }
 
-const MIB = 2 ** 20
+export const MIB = 2 ** 20
 const NEEDED_DISK_MIB = 1024
-const NEEDED_MEMORY_MIB = 1500
+export const NEEDED_MEMORY_MIB = 1500
 
 export function kit(): Finding {
   return { what: 'Brain & Muscle', verdict: 'fine', found: `version ${versionNumber()}` }
 }
 
 export function node(): Finding {
-  return { what: 'Node.js', verdict: 'fine', found: `${process.versions.node}, ${availableParallelism()} processors` }
+  return {
+    what: 'Node.js',
+    verdict: 'fine',
+    found: `${process.versions.node} on ${process.platform} ${process.arch}, ${availableParallelism()} processors`,
+  }
 }
 
 export function program(name: string, args: readonly string[], purpose: string, source: string): Finding {
@@ -79,7 +83,7 @@ export function memory(): Finding {
   const freeMib = Math.floor(availableMemoryBytes() / MIB)
   const finding = { what: 'Memory', found: `about ${freeMib} MiB available` }
   if (freeMib >= NEEDED_MEMORY_MIB) return { ...finding, verdict: 'fine' }
-  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB; npm start -- --in-process needs less.`
+  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB; npm start -- --nodes 1 --etcd-members 1 needs less.`
   return { ...finding, verdict: 'limited', remedy }
 }
 

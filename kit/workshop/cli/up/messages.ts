@@ -1,9 +1,10 @@
 /** What `npm start` says at its end: how to use the cluster, or why there is none. */
 import { join, relative, sep } from 'node:path'
+import type { BootResult } from '#cluster/boot/boot.ts'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
-import { type Diagnosis, explained } from '#cluster/readiness/diagnosis.ts'
+import { explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
@@ -17,6 +18,17 @@ export interface Outcome {
   readonly tookMs: number
   /** What does not work although all nodes are ready, each with what to do. */
   readonly limits: readonly string[]
+  /** Why pods will not work, each with what to do. */
+  readonly faults: readonly string[]
+}
+
+export function findingsOf(result: BootResult & { ready: true }): Pick<Outcome, 'limits' | 'faults'> {
+  const { podCheck, exiting } = result
+  const faults = [...exiting.values()].map(({ cause, remedy }) => `${cause}\n${remedy}`)
+  const limits = [...result.limits]
+  if (podCheck?.result === 'failed') faults.push(podCheck.message)
+  if (podCheck?.result === 'not checked') limits.push(podCheck.message)
+  return { limits, faults }
 }
 
 /** One process for each lab, from lab 1 on. */
@@ -36,19 +48,13 @@ function componentToKill(mine: string | undefined): string {
 }
 
 export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: Outcome): void {
-  const { tookMs, limits } = outcome
+  const { tookMs, limits, faults } = outcome
   const name = nameFlag(flags.name)
   const service = isAllSmall(flags.small) ? 'web' : 'hello'
   const manifest = join(repositoryRoot, 'kit/examples', isAllSmall(flags.small) ? 'small/web.yaml' : 'hello.yaml')
   const example = withSlashes(relative(process.cwd(), manifest))
   const otherCluster = otherClusterWarning()
-  const lines = [
-    '',
-    `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}. To use it with kubectl:`,
-    '',
-    paint.strong(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
-    '',
-    ...(otherCluster ? [paint.open(otherCluster), ''] : []),
+  const thingsToTry = [
     'Things to try:',
     '    kubectl get nodes -o wide',
     `    kubectl apply -f ${shellWord(example)}`,
@@ -62,6 +68,19 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     'Watch the cluster in your browser:',
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}`,
     '',
+  ]
+  const isReady = faults.length === 0
+  const heading = isReady
+    ? `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}.`
+    : `${paint.bad('The cluster does not work as it should.')} It stays up for a closer look.`
+  const lines = [
+    '',
+    `${heading} To use it with kubectl:`,
+    '',
+    paint.strong(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
+    '',
+    ...(otherCluster ? [paint.open(otherCluster), ''] : []),
+    ...(isReady ? thingsToTry : []),
     `Logs: ${relative(process.cwd(), directory.logs)}${sep}    Stop: ${flags.detach ? `npm run cluster -- down${name}` : 'Ctrl-C'}`,
   ]
   const container = readJsonFile<ClusterState>(directory.stateFile)?.container
@@ -71,13 +90,22 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   for (const limit of limits) lines.push('', paint.open(limit))
   for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false))
     lines.push('', paint.open(line))
+  for (const fault of faults) lines.push('', paintFault(fault))
   console.log(lines.join('\n'))
 }
 
+/** Its first line says what has failed. */
+export function paintFault(fault: string): string {
+  return fault.replace(/^.*/, (line) => paint.bad(`✖ ${line}`))
+}
+
 /** Why there is no cluster: the cause and the way out. */
-export function failureOf(directory: ClusterDirectory, { cause, remedy }: Diagnosis): string {
+export function failureOf(directory: ClusterDirectory, result: BootResult & { ready: false }): string {
+  const { diagnosis, podCheck } = result
   const logs = `All logs: ${relative(process.cwd(), directory.logs)}${sep}`
-  return [paint.bad('The nodes did not become ready.'), cause, remedy, logs].join('\n')
+  const lines = [paint.bad('The nodes did not become ready.'), diagnosis.cause, diagnosis.remedy, logs]
+  if (podCheck?.result === 'failed') lines.push('', paintFault(podCheck.message))
+  return lines.join('\n')
 }
 
 /** Why a step before the start of the components failed. */

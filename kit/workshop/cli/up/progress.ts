@@ -1,10 +1,16 @@
-/** The phases of a boot on the screen: a line for each one that is over, and the moving line for the current one. */
+/**
+ * The phases of a boot on the screen: a line for each one that is over, and the moving line for the current one. Whether
+ * the components stay up is known only at the end, so their line and those after it wait until then.
+ */
 
 import type { BootResult, Cluster } from '#cluster/boot/boot.ts'
 import type { BootPhase } from '#cluster/boot/boot-context.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import type { UpFlags } from '../cluster-options.ts'
+
+const LAST_PHASES: readonly BootPhase[] = ['components', 'nodes']
+const MARKS = { passed: paint.good('✔'), failed: paint.bad('✖'), 'not checked': paint.open('○') }
 
 /** Resolves or rejects as the boot does, after the list has shown its end. */
 export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promise<BootResult> {
@@ -17,27 +23,31 @@ export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promis
     host: 'The components run in a container',
     components: 'etcd, API server, scheduler, controllers, kubelets, kube-proxies',
     nodes: 'Nodes become ready',
+    pods: 'A test pod gets its files and its network',
   }
   const progress = createProgressLine(process.stdout)
   let current: BootPhase = 'runtime'
   let shown = ''
-  const endPhase = (isDone: boolean) => {
+  const endPhase = (phase: BootPhase, result: keyof typeof MARKS, detail = '') => {
     progress.clear()
-    console.log(`${isDone ? paint.good('✔') : paint.bad('✖')} ${titles[current]}`)
+    console.log(`${MARKS[result]} ${titles[phase]}${detail}`)
   }
   const show = (phase: BootPhase, detail?: string) => {
-    if (phase !== current) endPhase(true)
+    if (phase !== current && !LAST_PHASES.includes(current)) endPhase(current, 'passed')
     current = phase
     const text = detail ? `${titles[phase]}: ${detail}` : titles[phase]
     if (process.stdout.isTTY) progress.show(text)
     else if (text !== shown) console.log(`❯ ${text}`)
     shown = text
   }
-  let result: BootResult | undefined
-  try {
-    result = await cluster.start(show)
-    return result
-  } finally {
-    endPhase(result?.ready === true)
-  }
+  const result = await cluster.start(show).catch((error: unknown) => {
+    endPhase(current, 'failed')
+    throw error
+  })
+  const exiting = [...result.exiting.keys()]
+  if (exiting.length === 0) endPhase('components', 'passed')
+  else endPhase('components', 'failed', `: ${exiting.join(', ')} ${exiting.length === 1 ? 'keeps' : 'keep'} exiting`)
+  endPhase('nodes', result.ready ? 'passed' : 'failed')
+  if (result.podCheck) endPhase('pods', result.podCheck.result)
+  return result
 }
