@@ -70,6 +70,29 @@ jobs:
       # As root, as in .ci/run. With --quick, it installs no browsers. With CI set, a test that lacks a tool fails.
       - run: sudo env CI=true "PATH=$PATH" npm test -- --quick --project docker .docker.test
       - run: sudo env CI=true "PATH=$PATH" npm test -- --quick network/network.docker volume-walls.docker
+  # The README's commands as on a Mac or Windows: the components run in a container, whose image is built on the real
+  # base image with Debian's packages. The site does not wait for this job.
+  components-in-container:
+    if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - uses: azure/setup-kubectl@v5
+        with:
+          version: v1.32.4
+      - run: npm ci --ignore-scripts
+      - run: npm test -- --quick host/desktop.docker
+        env:
+          TEST_ENGINE_SOCKET: /run/docker.sock
   # The whole `npm test`, as CONTRIBUTING.md asks for it. The site does not wait for this job.
   whole-test:
     if: github.event_name == 'pull_request' && github.event.repository.has_pages
