@@ -77,7 +77,6 @@ const READY_TIMEOUT_MS = 240_000
 /** A learner's code may never get there. */
 const OWN_CONTROLLERS_TIMEOUT_MS = 30_000
 const FOLDER_CHECK_MS = 500
-const SECOND_EXIT_TIMEOUT_MS = 5_000
 
 export function createCluster(options: BootOptions): Cluster {
   const directory = clusterDirectory(options.name, options.base)
@@ -187,7 +186,7 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   const ready = await waitForComponents(boot, layout, startedMs, await nodeContainers)
   if (checking) report('pods')
   const podCheck = await checking
-  if (ready) await waitForSecondExit(boot)
+  if (ready) await waitForRecovery(boot)
   return { ready, podCheck }
 }
 
@@ -208,10 +207,13 @@ async function waitForComponents(
   return !steps.stopped && waitForServiceRules(boot, nodeContainers)
 }
 
-/** Only the second exit shows that a component keeps exiting. A start without any exit does not wait here. */
-async function waitForSecondExit({ journal, steps }: Boot): Promise<void> {
-  const deadlineMs = Date.now() + SECOND_EXIT_TIMEOUT_MS
-  while (journal.hasSingleExit() && !steps.stopped && Date.now() < deadlineMs) await sleep(100)
+/**
+ * A component may have exited only while the others were starting. Within 15 seconds, it either exits again or counts as
+ * healthy. A start without any exit does not wait here.
+ */
+async function waitForRecovery({ journal, steps }: Boot): Promise<void> {
+  const readyMs = Date.now()
+  while (journal.isUndecided(readyMs) && !steps.stopped) await sleep(100)
 }
 
 /** A new cluster may have a predecessor in the same place, whose folder was deleted without its volume. */

@@ -68,7 +68,7 @@ function startProcesses(
       ...(host && { container: host.name }),
     },
     spawn: host?.spawn,
-    onExit: (name, how) => journal.noteExit(name, how),
+    onExit: (name, how, pauseMs) => journal.noteExit(name, how, pauseMs),
     onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
   })
   steps.onStop(() => supervisor.stop())

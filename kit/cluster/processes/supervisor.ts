@@ -40,8 +40,8 @@ export interface SupervisorOptions {
   readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
   /** Default: on this machine. */
   readonly spawn?: SpawnComponent | undefined
-  /** A component has ended by itself, and is about to be started again. */
-  readonly onExit?: (component: string, how: string) => void
+  /** A component has ended by itself, and is started again after the pause. */
+  readonly onExit?: (component: string, how: string, pauseMs: number) => void
   /** A log or the state cannot be written, so a component cannot be started again. Default: the error is thrown. */
   readonly onFailure?: (error: unknown) => void
 }
@@ -112,7 +112,7 @@ export function startSupervisor(options: SupervisorOptions) {
       const nextPauseMs = Date.now() - startedMs > HEALTHY_AFTER_MS ? RESTART_FIRST_MS : pauseMs
       const how = signal ? `was killed by ${signal}` : `exited with code ${code}`
       note(directory, component.name, `${how}; starting it again in ${nextPauseMs} ms`)
-      onExit?.(component.name, how)
+      onExit?.(component.name, how, nextPauseMs)
       running.set(component.name, { restarts: restarts + 1 })
       writeJsonFile(directory.stateFile, state())
       const startAgain = () => {

@@ -18,6 +18,8 @@ const EXITS_TO_GIVE_UP = 5
 interface Exits {
   readonly count: number
   readonly lastMs: number
+  /** If the component has not exited again by then, it has recovered. */
+  readonly recoveredMs: number
   /** Of the last one: "exited with code 9". */
   readonly how: string
 }
@@ -44,8 +46,11 @@ export class BootJournal {
     }))
   }
 
-  noteExit(component: string, how: string): void {
-    this.#exits.set(component, { count: this.#exitsInARow(component) + 1, lastMs: Date.now(), how })
+  /** @param pauseMs until the component is started again */
+  noteExit(component: string, how: string, pauseMs: number): void {
+    const lastMs = Date.now()
+    const recoveredMs = lastMs + pauseMs + HEALTHY_AFTER_MS
+    this.#exits.set(component, { count: this.#exitsInARow(component) + 1, lastMs, recoveredMs, how })
   }
 
   /** One diagnosis for each component that keeps exiting, by its name. */
@@ -54,9 +59,9 @@ export class BootJournal {
     return new Map(logs.map((log) => [log.component.name, diagnoseExits(log, this.#directory.name)]))
   }
 
-  /** Whether a component has exited a moment ago, for the first time. It may be about to do so again. */
-  hasSingleExit(): boolean {
-    return [...this.#exits.keys()].some((component) => this.#exitsInARow(component) === 1)
+  /** Whether a component that exited before this moment has neither recovered nor exited again since. */
+  isUndecided(momentMs: number): boolean {
+    return [...this.#exits].some(([component, { lastMs }]) => lastMs < momentMs && this.#exitsInARow(component) > 0)
   }
 
   /** Whether all processes of this program exit again and again, so that it is useless to wait for their work. */
@@ -84,7 +89,7 @@ export class BootJournal {
 
   #exitsInARow(component: string): number {
     const exits = this.#exits.get(component)
-    return exits && Date.now() - exits.lastMs < HEALTHY_AFTER_MS ? exits.count : 0
+    return exits && Date.now() < exits.recoveredMs ? exits.count : 0
   }
 
   #logs(): ComponentLog[] {
