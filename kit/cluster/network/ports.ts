@@ -54,7 +54,13 @@ export class FreePorts {
  * The code of the error if nobody can listen there. Without a host, every address is tried: two clusters must not meet on one port even
  * when they listen on different bridges.
  */
-export function obstacleTo(port: number, host?: string): Promise<string | undefined> {
+export async function obstacleTo(port: number, host?: string): Promise<string | undefined> {
+  if (host !== undefined) return tryToListen(port, host)
+  // On macOS and Windows, two listeners collide only if they name the same address.
+  return (await tryToListen(port)) ?? (await tryToListen(port, '0.0.0.0')) ?? tryToListen(port, '127.0.0.1')
+}
+
+function tryToListen(port: number, host?: string): Promise<string | undefined> {
   return new Promise((resolve) => {
     const probe = createServer()
     probe.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code ?? 'unknown'))
