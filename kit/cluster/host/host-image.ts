@@ -7,8 +7,10 @@ import { createInterface } from 'node:readline'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { userConfigFile } from '#kubelet/given/docker/docker-config.ts'
+import { userCredentials } from '#kubelet/given/docker/docker-pull.ts'
 import { readJsonFile } from '../data/cluster-directory.ts'
 import { engineAddress } from '../engine/engine-place.ts'
+import { withinLimit } from '../engine/time-limit.ts'
 import { tarStream } from '../images/root-filesystem.ts'
 
 export const HOST_IMAGE = 'brain-and-muscle/host:1'
@@ -23,6 +25,10 @@ const RECIPE = createHash('sha256').update(INSTALL).digest('hex')
 const RECIPE_LABEL = 'brain-and-muscle.host-recipe'
 const BASE_LABEL = 'brain-and-muscle.host-base'
 const SHOWN_LINES = 6
+/** A slow download may take as long as it likes, because the engine reports its progress all the time. */
+const MAX_SILENCE_MS = 300_000
+const LOGIN_TIMEOUT_MS = 60_000
+const REFUSED_LOGIN = /unauthorized|denied|authentication|incorrect username/i
 
 export function baseImage(): string {
   return process.env.CLUSTER_BASE_IMAGE || DEFAULT_BASE_IMAGE
@@ -32,39 +38,95 @@ export function baseImage(): string {
 export async function hasHostImage(docker: Dockerode): Promise<boolean> {
   const [image] = await docker.listImages({ filters: { reference: [HOST_IMAGE] } })
   const labels = image?.Labels ?? {}
-  return labels[RECIPE_LABEL] === RECIPE && (!process.env.CLUSTER_BASE_IMAGE || labels[BASE_LABEL] === baseImage())
+  const hasRightBase = !process.env.CLUSTER_BASE_IMAGE || labels[BASE_LABEL] === baseImage()
+  return labels[RECIPE_LABEL] === RECIPE && hasRightBase && !(await isForOtherCpu(docker, HOST_IMAGE))
 }
 
 export async function ensureHostImage(docker: Dockerode, report: (detail: string) => void): Promise<void> {
   if (await hasHostImage(docker)) return
   const base = baseImage()
   report(`building ${HOST_IMAGE} from ${base}. Only the first start does this`)
+  // The builder takes a local image for any CPU, even if it is given a platform, unless it must pull.
+  const mustPull = await isForOtherCpu(docker, base)
+  const platform = mustPull ? { pull: true, platform: `linux/${(await docker.version()).Arch}` } : {}
+  const login = await loginFor(docker, base)
+  const printed: string[] = []
+  try {
+    await build(docker, { ...platform, ...login }, report, printed).catch((error: unknown) => {
+      // A registry refuses an expired login, even for an image that needs none.
+      if (!login || !REFUSED_LOGIN.test(describeError(error))) throw error
+      printed.push(`With your login: ${describeError(error)}`)
+      return build(docker, platform, report, printed)
+    })
+  } catch (error) {
+    const lines = [
+      `The image for the components could not be built from ${base}. The first start needs a network for that.`,
+      ...(mustPull
+        ? [`The engine has ${base} only for another kind of CPU, so it must download the image again.`]
+        : []),
+      ...[...printed.slice(-SHOWN_LINES), describeError(error)].map((line) => `    ${line}`),
+      'Check the network, then start again. Behind a proxy, the engine downloads the image with its own settings, and ' +
+        `apt-get uses "proxies" in ${userConfigFile()}, as with "docker build".`,
+      'If the registry asks for a login, or says that there are too many requests, type "docker login".',
+      `To use a mirror, set the environment variable CLUSTER_BASE_IMAGE to its name for ${DEFAULT_BASE_IMAGE}.`,
+    ]
+    throw new Error(lines.join('\n'), { cause: error })
+  }
+}
+
+/** An engine may emulate that CPU, but iptables does not work in an emulator. False if the engine lacks the image. */
+async function isForOtherCpu(docker: Dockerode, reference: string): Promise<boolean> {
+  const image = await docker
+    .getImage(reference)
+    .inspect()
+    .catch(() => undefined)
+  return Boolean(image?.Architecture) && image?.Architecture !== (await docker.version()).Arch
+}
+
+/** @param printed gets the lines of the build's output */
+async function build(docker: Dockerode, more: object, report: (detail: string) => void, printed: string[]) {
+  const base = baseImage()
   const context = tarStream(
     new Map([['/Dockerfile', { kind: 'text', text: `FROM ${base}\n${INSTALL}\n`, mode: 0o644 }]]),
   )
   const labels = { [RECIPE_LABEL]: RECIPE, [BASE_LABEL]: base }
-  const options = { t: HOST_IMAGE, forcerm: true, labels, buildargs: proxyArguments() }
-  const printed: string[] = []
+  // The engine ends a build whose client is gone.
+  const over = new AbortController()
+  const options = { t: HOST_IMAGE, forcerm: true, labels, buildargs: proxyArguments(), abortSignal: over.signal }
+  const unlessStalled = <T>(next: Promise<T>) => withinLimit(next, MAX_SILENCE_MS, 'The build made no progress', '')
   try {
-    const progress = await docker.buildImage(context as unknown as NodeJS.ReadableStream, options)
+    const progress = await unlessStalled(docker.buildImage(context as never, { ...options, ...more }))
+    const lines = createInterface({ input: progress })[Symbol.asyncIterator]()
     const percentOf = createPercentage()
-    for await (const line of createInterface({ input: progress })) {
+    while (true) {
+      const { done, value: line } = await unlessStalled(lines.next())
+      if (done) return
       const news: BuildNews = JSON.parse(line || '{}')
-      if (news.error) throw new Error(news.error)
+      if (news.errorDetail || news.error) throw new Error(news.errorDetail?.message ?? news.error)
       if (news.status === 'Downloading') report(`downloading ${base}: ${percentOf(news)} %`)
       if (news.stream?.includes(INSTALL)) report('installing iptables and busybox in it')
       else if (news.stream?.trim()) printed.push(news.stream.trim())
     }
   } catch (error) {
-    const lines = [
-      `The image for the components could not be built from ${base}. The first start needs a network for that.`,
-      ...[...printed.slice(-SHOWN_LINES), describeError(error)].map((line) => `    ${line}`),
-      'Check the network, then start again. Behind a proxy, the engine downloads the image with its own settings, and ' +
-        `apt-get uses "proxies" in ${userConfigFile()}, as with "docker build".`,
-      `To use a mirror, set the environment variable CLUSTER_BASE_IMAGE to its name for ${DEFAULT_BASE_IMAGE}.`,
-    ]
-    throw new Error(lines.join('\n'), { cause: error })
+    over.abort()
+    throw error
   }
+}
+
+/** The option of a build with the user's `docker login` for this image's registry, if there is one. */
+async function loginFor(docker: Dockerode, image: string): Promise<object | undefined> {
+  const { IndexServerAddress: defaultRegistry = '' } = await docker.info()
+  // A credential helper may wait for a password that nobody types.
+  const asked = withinLimit(userCredentials(image, defaultRegistry), LOGIN_TIMEOUT_MS, 'No login was found')
+  const [login] = await asked.catch(() => [])
+  if (!login) return undefined
+  const { serverAddress, username, password, identityToken: identitytoken } = login
+  const logins = JSON.stringify({
+    [serverAddress]: { serveraddress: serverAddress, username, password, identitytoken },
+  })
+  // The engine reads Base64 for URLs, with padding. dockerode would write the usual alphabet.
+  const base64 = Buffer.from(logins).toString('base64').replaceAll('+', '-').replaceAll('/', '_')
+  return { registryconfig: { base64 } }
 }
 
 /**
@@ -87,6 +149,8 @@ function proxyArguments(): Record<string, string> {
 
 interface BuildNews {
   readonly stream?: string
+  readonly errorDetail?: { readonly message?: string }
+  /** Deprecated since version 1.48 of the engine's API. */
   readonly error?: string
   readonly status?: string
   /** Of a layer. */

@@ -80,7 +80,7 @@ function isHost(host: string, pattern: string): boolean {
 }
 
 /** Of the user's own `docker login`. */
-async function userCredentials(image: string, defaultRegistry: string): Promise<AuthConfig[]> {
+export async function userCredentials(image: string, defaultRegistry: string): Promise<AuthConfig[]> {
   const config = await readUserConfig()
   const host = fullName(image, defaultRegistry).split('/')[0]!
   const helper = config.credHelpers?.[host] ?? config.credsStore
