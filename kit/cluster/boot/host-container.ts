@@ -15,6 +15,7 @@ import { pipeline } from 'node:stream'
 import { describeError } from '#kit/contracts/log.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 import type { PodCheck } from '../data/last-start.ts'
+import { withinLimit } from '../engine/time-limit.ts'
 import { accessToEngine, REFUSAL, SOCKET_IN_CONTAINER } from '../host/engine-socket.ts'
 import { createFileCopier } from '../host/file-copier.ts'
 import { CHORES, choresFolderOf, hostFiles } from '../host/host-files.ts'
@@ -41,6 +42,8 @@ export interface HostContainer {
 
 const ENDED = 'The container of the components has ended, as it does when the Docker engine stops or restarts.'
 const PROGRESS = 'progress: '
+/** Longer than the limits of the steps in the container, whose errors say more. */
+const PREPARE_TIMEOUT_MS = 600_000
 
 /** Resolves when the container runs, and has made the kit's images. The bundles and certificates must be there. */
 export async function startHostContainer(boot: Boot, layout: ClusterLayout): Promise<HostContainer> {
@@ -73,7 +76,8 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
 
   const copyFiles = createFileCopier(docker.getContainer(name), files.list)
   await copyFiles()
-  await prepare(boot, tunnel, ['node', files.chores, 'prepare'])
+  const prepared = prepare(boot, tunnel, ['node', files.chores, 'prepare'])
+  await withinLimit(prepared, PREPARE_TIMEOUT_MS, `The container ${name} did not make the kit's images`)
   for (const port of [layout.apiServerPort, ...layout.etcdMembers.map(({ clientPort }) => clientPort)]) {
     steps.onStop(await forwardPort(tunnel, port))
   }

@@ -1,6 +1,9 @@
 /** Programs of this machine, and how to get more where apt-get has them. */
 import { findProgram, runProgram } from '../images/host-program.ts'
 
+/** It downloads large packages, perhaps over a slow network. */
+const APT_TIMEOUT_MS = 1_800_000
+
 export async function hasProgram(name: string): Promise<boolean> {
   return (await findProgram(name)) !== undefined
 }
@@ -13,7 +16,8 @@ export async function aptInstall(
   packages: readonly string[],
   ifKnown: readonly string[] = [],
 ): Promise<string | undefined> {
-  const aptGet = (...args: string[]) => runProgram('apt-get', ['-q', ...args], { DEBIAN_FRONTEND: 'noninteractive' })
+  const aptGet = (...args: string[]) =>
+    runProgram('apt-get', ['-q', ...args], { DEBIAN_FRONTEND: 'noninteractive' }, APT_TIMEOUT_MS)
   await aptGet('update')
   const wanted = [...packages]
   for (const name of ifKnown) if ((await runProgram('apt-cache', ['show', name])).ok) wanted.push(name)

@@ -7,9 +7,11 @@
 import { realpath, rm } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { withinLimit } from '../engine/time-limit.ts'
 import { NODE_IMAGE } from './recipes.ts'
 
 const PARENT = '/parent'
+const DELETE_TIMEOUT_MS = 300_000
 
 /** Rejects with the error of the file system if the folder is still there. */
 export async function deleteFolderOfPods(folder: string): Promise<void> {
@@ -36,5 +38,5 @@ async function deleteInContainer(folder: string): Promise<void> {
     },
   })
   await container.start()
-  await container.wait({ condition: 'removed' })
+  await withinLimit(container.wait({ condition: 'removed' }), DELETE_TIMEOUT_MS, `${folder} was not deleted`)
 }

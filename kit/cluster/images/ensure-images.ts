@@ -13,6 +13,7 @@ import { readFile } from 'node:fs/promises'
 import type Dockerode from 'dockerode'
 import { listFolder } from '#kit/system/litter.ts'
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
+import { withinLimit } from '../engine/time-limit.ts'
 import { runWithLimits } from './engine-limits.ts'
 import { findProgram } from './host-program.ts'
 import {
@@ -34,6 +35,7 @@ export interface ImageProgress {
 
 const MADE_BY_LABEL = 'brain-and-muscle.image'
 const MADE_OF_LABEL = 'brain-and-muscle.image-files'
+const IMPORT_TIMEOUT_MS = 300_000
 
 const RECIPES: Readonly<Record<string, () => Promise<ImageRecipe>>> = {
   [PAUSE_IMAGE]: pauseRecipe,
@@ -92,8 +94,8 @@ export async function importImage(docker: Dockerode, recipe: ImageRecipe, madeBy
   const madeOf = encodeURIComponent(JSON.stringify(await hostFilesOf(recipe.files))).replaceAll("'", '%27')
   const changes = [...recipe.config, `LABEL ${MADE_BY_LABEL}=${madeBy}`, `LABEL ${MADE_OF_LABEL}=${madeOf}`]
   const tarball = tarStream(recipe.files) as unknown as NodeJS.ReadableStream
-  const answer = await docker.importImage(tarball, { repo, tag: draftTag, changes })
-  await untilDone(docker, answer)
+  const imported = docker.importImage(tarball, { repo, tag: draftTag, changes }).then((news) => untilDone(docker, news))
+  await withinLimit(imported, IMPORT_TIMEOUT_MS, `The image ${recipe.reference} was not imported`)
   try {
     await runPrograms(docker, recipe, draft)
     await docker.getImage(draft).tag({ repo, tag })

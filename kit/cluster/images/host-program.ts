@@ -36,13 +36,22 @@ export interface ProgramResult {
   readonly stderr: string
 }
 
-/** Never throws. @param environment is added to that of this process */
-export function runProgram(program: string, args: readonly string[], environment = {}): Promise<ProgramResult> {
+const PROGRAM_TIMEOUT_MS = 120_000
+
+/** Never throws. A program that takes too long is killed. @param environment is added to that of this process */
+export function runProgram(
+  program: string,
+  args: readonly string[],
+  environment = {},
+  timeoutMs = PROGRAM_TIMEOUT_MS,
+): Promise<ProgramResult> {
   const env = { ...process.env, PATH: searchPath().join(':'), ...environment }
+  const options = { env, maxBuffer: Number.POSITIVE_INFINITY, timeout: timeoutMs, killSignal: 'SIGKILL' } as const
   return new Promise((resolve) => {
-    const child = execFile(program, args, { env, maxBuffer: Number.POSITIVE_INFINITY }, (error, stdout, stderr) =>
-      resolve({ ok: !error, stdout, stderr: stderr || (error?.message ?? '') }),
-    )
+    const child = execFile(program, args, options, (error, stdout, stderr) => {
+      const tooLate = error?.killed ? `${program} did not end within ${timeoutMs / 1000} seconds.\n` : ''
+      resolve({ ok: !error, stdout, stderr: stderr + tooLate || (error?.message ?? '') })
+    })
     child.stdin?.end()
   })
 }

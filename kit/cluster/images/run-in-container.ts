@@ -1,5 +1,6 @@
 /** Runs one command in a fresh container, waits for its end, and removes it: for checks and tests of images. */
 import type Dockerode from 'dockerode'
+import { withinLimit } from '../engine/time-limit.ts'
 
 export interface ContainerCommand {
   readonly image: string
@@ -17,6 +18,8 @@ export interface CommandResult {
   readonly output: string
 }
 
+const TIMEOUT_MS = 120_000
+
 export async function runInContainer(docker: Dockerode, options: ContainerCommand): Promise<CommandResult> {
   const container = await docker.createContainer({
     Image: options.image,
@@ -27,7 +30,9 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
   })
   try {
     await container.start()
-    const { StatusCode: exitCode } = (await container.wait()) as { StatusCode: number }
+    const ended: Promise<{ StatusCode: number }> = container.wait()
+    const failure = `"${options.command[0]}" in a container of the image ${options.image} did not end`
+    const { StatusCode: exitCode } = await withinLimit(ended, TIMEOUT_MS, failure)
     const output = await container.logs({ stdout: true, stderr: true })
     return { exitCode, output: output.toString().replaceAll('\r\n', '\n') }
   } finally {

@@ -63,7 +63,8 @@ export async function openTunnel(docker: Dockerode, options: Dockerode.Container
   const remove = () => container.remove({ force: true }).catch(() => {})
   try {
     // No sequence of bytes may mean "detach".
-    const socket = await attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
+    const attached = attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
+    const socket = await withinLimit(attached, ANSWER_TIMEOUT_MS, 'The engine did not attach to the container')
     await container.start()
     void closeAfterExit(container, socket)
     return speakWithAgent(docker, socket, remove)
