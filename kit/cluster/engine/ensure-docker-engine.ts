@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
+import { followLegacyFirewall } from './iptables-backend.ts'
 import { delegateControllers } from './nested-cgroups.ts'
 
 const LOG_FILE = '/var/log/dockerd.log'
@@ -32,7 +33,8 @@ export async function ensureDockerEngine(report: (message: string) => void = () 
     report(`No Docker engine found: installing ${PACKAGES.join(', ')} with apt (about a minute)`)
     await install()
   }
-  report(`Starting the Docker engine (its log: ${LOG_FILE})`)
+  const backend = (await followLegacyFirewall()) ? ', after switching iptables to its legacy backend' : ''
+  report(`Starting the Docker engine${backend} (its log: ${LOG_FILE})`)
   delegateControllers()
   startEngine()
   await untilItAnswers(docker)

@@ -8,6 +8,7 @@
 import { describeError } from '#kit/contracts/log.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
+import { switchToLegacyIptables } from '../engine/iptables-backend.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { runProgram } from '../images/host-program.ts'
 import { removeCluster } from '../network/remove-cluster.ts'
@@ -43,9 +44,7 @@ async function chooseIptables(): Promise<void> {
   const tryRule = () => runProgram('sh', ['-c', TEST_RULE])
   const usual = await tryRule()
   if (usual.ok) return
-  const switched = await runProgram('update-alternatives', ['--set', 'iptables', '/usr/sbin/iptables-legacy'])
-  await runProgram('update-alternatives', ['--set', 'ip6tables', '/usr/sbin/ip6tables-legacy'])
-  if (switched.ok && (await tryRule()).ok) return
+  if ((await switchToLegacyIptables()) && (await tryRule()).ok) return
   throw new Error(`The kernel of this Docker engine takes no iptables rule for a Service: ${usual.stderr.trim()}`)
 }
 
