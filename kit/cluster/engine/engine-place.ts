@@ -3,11 +3,14 @@
  * on this machine, they run here. Otherwise, as with Docker Desktop, they run in a container: see ../boot/host-container.ts.
  */
 import { randomInt } from 'node:crypto'
+import { realpath } from 'node:fs/promises'
 import type Dockerode from 'dockerode'
 import { isPodman } from '#kubelet/given/docker/docker-client.ts'
 import { isAddressHere } from '../network/host-access.ts'
 
 const USUAL_ADDRESS = process.platform === 'win32' ? 'npipe:////./pipe/docker_engine' : 'unix:///var/run/docker.sock'
+/** All distributions of WSL see this folder. */
+const SHARED_IN_WSL = '/mnt/wsl/'
 
 /** The address of the engine that this process uses, as `docker context ls` shows it. */
 export function engineAddress(): string {
@@ -17,13 +20,25 @@ export function engineAddress(): string {
 /** Whether the engine's bridges are on this machine. */
 export async function isEngineHere(docker: Dockerode): Promise<boolean> {
   if (process.platform !== 'linux') return false
-  const { DOCKER_HOST } = process.env
-  // Podman makes the bridge of a network when its first container starts. Until then, nobody has the gateway's address.
-  if (await isPodman(docker)) return (DOCKER_HOST ?? 'unix:').startsWith('unix:') && !(await isRootless(docker))
+  if (await isPodman(docker)) return isPodmanHere(docker)
   // Most engines have the same default gateway. So it proves nothing about another engine than this machine's usual one.
-  const gateway = DOCKER_HOST ? undefined : await defaultGateway(docker)
+  // In WSL, the usual socket may lead to Docker Desktop, while a second engine has that address here.
+  const mayBeAnother = process.env.DOCKER_HOST || /microsoft/i.test((await docker.info()).KernelVersion)
+  const gateway = mayBeAnother ? undefined : await defaultGateway(docker)
   if (gateway && (await isAddressHere(gateway))) return true
   return isNewBridgeHere(docker)
+}
+
+/** Podman makes the bridge of a network when its first container starts. Until then, nobody has the gateway's address. */
+async function isPodmanHere(docker: Dockerode): Promise<boolean> {
+  return engineAddress().startsWith('unix:') && !(await socketOfOtherDistribution()) && !(await isRootless(docker))
+}
+
+/** The path of the engine's socket, if it comes from another distribution of WSL. That shares our network, but not our files. */
+export async function socketOfOtherDistribution(): Promise<string | undefined> {
+  const [, socket] = /^unix:\/\/(.+)/.exec(engineAddress()) ?? []
+  const path = socket && (await realpath(socket).catch(() => socket))
+  return path?.startsWith(SHARED_IN_WSL) ? path : undefined
 }
 
 export async function isRootless(docker: Dockerode): Promise<boolean> {

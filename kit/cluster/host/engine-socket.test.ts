@@ -6,7 +6,10 @@ const USUAL = '/var/run/docker.sock'
 const DESKTOP = '/var/run/docker.sock.raw'
 const RANCHER = '/mnt/wsl/rancher-desktop/run/docker.sock'
 
-beforeEach(() => void vi.stubEnv('CLUSTER_ENGINE_SOCKET', undefined))
+beforeEach(() => {
+  vi.stubEnv('CLUSTER_ENGINE_SOCKET', undefined)
+  vi.stubEnv('DOCKER_HOST', undefined)
+})
 afterEach(() => void vi.unstubAllEnvs())
 
 /** @param pings the exit code of a ping, for each path that the engine can mount */
@@ -33,6 +36,12 @@ it.each([
 it("they get the usual socket if the engine's own is missing, or does not answer", async () => {
   expect(await socketOf('Docker Desktop', {})).toBe(USUAL)
   expect(await socketOf('Docker Desktop', { [DESKTOP]: 1 })).toBe(USUAL)
+})
+
+it('they get the socket that Podman shares from another distribution of WSL', async () => {
+  const shared = '/mnt/wsl/podman-sockets/machine/podman-root.sock'
+  vi.stubEnv('DOCKER_HOST', `unix://${shared}`)
+  expect(await socketOf('fedora', { [shared]: 0 })).toBe(shared)
 })
 
 it('they get the socket that the user has named', async () => {

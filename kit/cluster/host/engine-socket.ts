@@ -9,7 +9,7 @@
  */
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { isRootless } from '../engine/engine-place.ts'
+import { isRootless, socketOfOtherDistribution } from '../engine/engine-place.ts'
 import { runInContainer } from '../images/run-in-container.ts'
 import { HOST_IMAGE } from './host-image.ts'
 
@@ -36,8 +36,10 @@ export async function accessToEngine(docker: Dockerode): Promise<Dockerode.HostC
   const { DOCKER_HOST = '', CLUSTER_ENGINE_SOCKET } = process.env
   if (CLUSTER_ENGINE_SOCKET) return accessTo(CLUSTER_ENGINE_SOCKET)
   const { OperatingSystem: system = '' } = await docker.info()
-  const own = SOCKETS_BEHIND_PROXIES.find(({ product }) => system.startsWith(product))
-  if (own && !(await problemWithSocket(docker, accessTo(own.socket)))) return accessTo(own.socket)
+  const own = SOCKETS_BEHIND_PROXIES.find(({ product }) => system.startsWith(product))?.socket
+  // Podman's machine in WSL may have no socket at the usual path.
+  const preferred = own ?? (await socketOfOtherDistribution())
+  if (preferred && !(await problemWithSocket(docker, accessTo(preferred)))) return accessTo(preferred)
   // A rootless engine on this Linux has its socket where we have it. Engines in virtual machines have the usual path.
   const isOurPath = process.platform === 'linux' && DOCKER_HOST.startsWith('unix://') && (await isRootless(docker))
   return accessTo(isOurPath ? DOCKER_HOST.slice('unix://'.length) : USUAL_SOCKET)
