@@ -7,6 +7,7 @@ import { nodeNetworkV6 } from '../network/dual-stack.ts'
 import { containerReachesHost, firewallWarning } from '../network/host-access.ts'
 import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
+import { demandNftables } from '../network/node-nftables.ts'
 import { removeOldPods } from '../network/remove-cluster.ts'
 import type { Boot } from './boot-context.ts'
 
@@ -29,13 +30,14 @@ export async function startNodeContainers(
   layout: ClusterLayout,
   inContainer: boolean,
 ): Promise<readonly string[]> {
-  const { docker, warn } = boot
+  const { docker, options, warn } = boot
   const { gateway, subnet } = layout.network
   await removeOldPods(docker, layout.dockerName!)
   const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
   if (node && !inContainer && (await containerReachesHost(docker, node, gateway)) === false)
     warn(firewallWarning(subnet))
+  if (node && options.proxyMode === 'nftables') await demandNftables(docker, node, options.ipFamily === 'dual')
   const ignoredLimits = ignoredLimitsWarning(await docker.info())
   if (ignoredLimits) warn(ignoredLimits)
   return containers

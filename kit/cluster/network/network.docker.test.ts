@@ -19,6 +19,7 @@ import {
   podCidrOf,
 } from './network.ts'
 import { ensureNodeContainer } from './node-container.ts'
+import { demandNftables } from './node-nftables.ts'
 import { removeCluster } from './remove-cluster.ts'
 
 const cluster = `network-test-${process.pid}`
@@ -70,6 +71,16 @@ describeWith(['docker'], 'the network of a cluster', () => {
     await shell(`bm-${cluster}-node-1`, `iptables -A ${rule}`)
     expect(await ask('client', IPAddress)).toBe('database')
     await shell(`bm-${cluster}-node-1`, `iptables -D ${rule}`)
+  })
+
+  itWith(['nft'])('refuses the mode nftables only if a node refuses "fib", and leaves no rule', async () => {
+    const node = `bm-${cluster}-node-1`
+    await demandNftables(docker, node, true)
+    expect(await shell(node, 'nft list tables')).not.toContain('trial')
+    const standIn = '/usr/local/bin/nft'
+    await shell(node, `mkdir -p /usr/local/bin && echo '! grep fib >&2' > ${standIn} && chmod +x ${standIn}`)
+    await expect(demandNftables(docker, node, false)).rejects.toThrow(/fib saddr.*Start without this option/s)
+    await shell(node, `rm ${standIn}`)
   })
 
   it('connects this machine to pods', async () => {

@@ -87,6 +87,8 @@ export class NetworkTaken extends Error {
 
 const CLAIM_ATTEMPTS = 40
 const CLAIM_PAUSE_MS = 100
+const MTU_OPTION = 'com.docker.network.driver.mtu'
+const USUAL_MTU = 1500
 
 /**
  * Chooses a subnet and creates the network `bm-<cluster>` in one go, unless it is there. Two clusters that start at the same moment
@@ -126,7 +128,8 @@ async function ensureNetwork(
   subnetV6: string | undefined,
 ): Promise<void> {
   const name = networkName(clusterName)
-  const existing = (await docker.listNetworks()).find(({ Name }) => Name === name)
+  const networks = await docker.listNetworks()
+  const existing = networks.find(({ Name }) => Name === name)
   if (existing) {
     const owner = existing.Labels?.[FOLDER_LABEL]
     if (folder !== undefined && owner !== undefined && owner !== folder) throw new NetworkTaken(`${name} is ${owner}'s`)
@@ -139,6 +142,7 @@ async function ensureNetwork(
     Name: name,
     CheckDuplicate: true,
     Driver: 'bridge',
+    Options: loweredMtu(networks),
     // Docker chooses addresses only where neither nodes nor pods have theirs.
     IPAM: {
       Config: [
@@ -149,6 +153,12 @@ async function ensureNetwork(
     EnableIPv6: subnetV6 !== undefined,
     Labels: { [CLUSTER_LABEL]: clusterName, ...(folder !== undefined && { [FOLDER_LABEL]: folder }) },
   })
+}
+
+/** The engine's MTU setting, which people lower for a VPN, holds only for its default network. Larger packets may get lost. */
+function loweredMtu(networks: readonly Dockerode.NetworkInspectInfo[]): Record<string, string> {
+  const mtu = networks.find(({ Name }) => Name === 'bridge')?.Options?.[MTU_OPTION]
+  return mtu && Number(mtu) < USUAL_MTU ? { [MTU_OPTION]: mtu } : {}
 }
 
 function addressesOf(subnet: string): ClusterNetwork {

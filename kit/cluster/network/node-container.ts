@@ -7,6 +7,7 @@
  */
 import { createHash } from 'node:crypto'
 import type Dockerode from 'dockerode'
+import { describeError } from '#kit/contracts/log.ts'
 import { NODE_IMAGE } from '../images/recipes.ts'
 import { execInContainer } from './container-exec.ts'
 import { SERVICE_CIDR_V6 } from './dual-stack.ts'
@@ -92,6 +93,8 @@ function containerBody(options: NodeContainerOptions): Dockerode.ContainerCreate
       NetworkMode: network,
       ...(kubeletFolder && { Binds: [`${kubeletFolder}:${kubeletFolder}`] }),
       CapAdd: ['NET_ADMIN', 'NET_RAW'],
+      // SELinux would keep the kernel from loading the modules that iptables rules need.
+      SecurityOpt: ['label=disable'],
       Sysctls: ipv6 ? { ...SYSCTLS, ...SYSCTLS_V6 } : SYSCTLS,
       // Empty at every start, so that "ready" cannot be left over from the last time.
       Tmpfs: { '/run': '' },
@@ -112,10 +115,13 @@ function routesTo(peers: NodeContainerOptions['peers']): string {
 
 async function untilReady(docker: Dockerode, name: string): Promise<void> {
   const waiting = ['sh', '-c', 'until [ -e /run/node-ready ]; do sleep 0.01; done']
-  const result = await execInContainer(docker, name, waiting).catch(() => undefined)
-  if (result?.exitCode === 0) return
+  const problem = await execInContainer(docker, name, waiting).then(
+    ({ exitCode }) => (exitCode === 0 ? undefined : 'It has stopped.'),
+    describeError,
+  )
+  if (problem === undefined) return
   const log = await docker.getContainer(name).logs({ stdout: true, stderr: true, tail: 20 })
-  throw new Error(`The node container ${name} did not become ready. Its log:\n${log.toString()}`)
+  throw new Error(`The node container ${name} did not become ready. ${problem.trim()}\nIts log:\n${log.toString()}`)
 }
 
 /** Changes whenever the container would be made differently, also by a newer image. */

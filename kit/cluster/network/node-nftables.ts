@@ -19,3 +19,19 @@ export function createNodeNftables(docker: Dockerode, container: string, family 
     },
   }
 }
+
+/**
+ * Throws unless the node's kernel has `fib`, which the rules of node ports and load balancers need. Some kernels of WSL
+ * lack it, and `nft` takes all rules or none, so one such Service would freeze the rules of all others.
+ */
+export async function demandNftables(docker: Dockerode, container: string, isDual: boolean): Promise<void> {
+  const trial = (isDual ? ['ip', 'ip6'] : ['ip'])
+    .map((family) => `table ${family} trial {\n  chain trial {\n    fib saddr type local accept\n  }\n}\n`)
+    .join('')
+  const { exitCode, stderr } = await execInContainer(docker, container, ['nft', '--check', '-f', '-'], trial)
+  if (exitCode === 0) return
+  throw new Error(
+    `--proxy-mode nftables does not work with this Docker engine, because a node refuses a rule with "fib":\n` +
+      `${stderr.trim()}\nStart without this option, to use iptables. On Windows, "wsl --update" gets a newer kernel.`,
+  )
+}
