@@ -1,7 +1,7 @@
 /** Runs the check of pods on the first node, in the place where the kubelets run, and records its result. */
 import { once } from 'node:events'
 import { type PodCheck, recordPodCheck } from '../data/last-start.ts'
-import { withinLimit } from '../engine/time-limit.ts'
+import { withinLimit } from '../images/time-limit.ts'
 import type { ClusterLayout } from '../network/layout.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 import { checkPods, notChecked, POD_CHECK_TIMEOUT_MS } from '../readiness/pod-check.ts'

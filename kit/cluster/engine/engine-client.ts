@@ -1,7 +1,7 @@
 /** The client with which commands start, stop and examine a cluster. None of its requests waits without a limit. */
 import type Dockerode from 'dockerode'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
-import { withinLimit } from './time-limit.ts'
+import { withinLimit } from '../images/time-limit.ts'
 
 /** As long as a kubelet waits for its runtime (`--runtime-request-timeout`). */
 const REQUEST_TIMEOUT_MS = 120_000

@@ -8,7 +8,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, openSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { createEngineClient } from './engine-client.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
 import { followLegacyFirewall } from './iptables-backend.ts'
 import { delegateControllers } from './nested-cgroups.ts'
@@ -22,7 +22,7 @@ const START_TIMEOUT_MS = 60_000
 
 /** Says in `report` what it does, since it may take a minute. Returns a client for the engine. */
 export async function ensureDockerEngine(report: (message: string) => void = () => {}): Promise<Dockerode> {
-  const docker = createDockerClient()
+  const docker = createEngineClient()
   const refusal = await refusalOf(docker)
   if (!refusal && (await docker.version()).Os === 'windows') throw new Error(WINDOWS_CONTAINERS)
   if (!refusal) return docker

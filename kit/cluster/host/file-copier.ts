@@ -1,10 +1,7 @@
 /** Brings files of this machine into the host container. */
 import { statSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { withinLimit } from '../engine/time-limit.ts'
 import { type ImageFile, tarStream } from '../images/root-filesystem.ts'
-
-const COPY_TIMEOUT_MS = 300_000
 
 /**
  * Returns a function that copies files into the container, unless they are unchanged since its last call.
@@ -22,12 +19,7 @@ export function createFileCopier(
       .filter(({ target, savedMs }) => savedMs !== undefined && copied.get(target) !== savedMs)
     if (changed.length === 0) return
     const files = new Map<string, ImageFile>(changed.map(({ target, source }) => [target, { kind: 'host', source }]))
-    const copying = container.putArchive(tarStream(files) as unknown as NodeJS.ReadableStream, { path: '/' })
-    await withinLimit(
-      copying,
-      COPY_TIMEOUT_MS,
-      `The files of the components did not reach the container ${container.id}`,
-    )
+    await container.putArchive(tarStream(files) as unknown as NodeJS.ReadableStream, { path: '/' })
     for (const { target, savedMs } of changed) copied.set(target, savedMs)
   }
   let last = Promise.resolve()

@@ -7,8 +7,8 @@
 import { realpath, rm } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
-import { withinLimit } from '../engine/time-limit.ts'
 import { NODE_IMAGE } from './recipes.ts'
+import { withinLimit } from './time-limit.ts'
 
 const PARENT = '/parent'
 const DELETE_TIMEOUT_MS = 300_000
@@ -22,7 +22,7 @@ export async function deleteFolderOfPods(folder: string): Promise<void> {
     const { code } = error as NodeJS.ErrnoException
     if (code !== 'EACCES' && code !== 'EPERM') throw error
     // Without an engine, the next attempt fails as the first one did, and names the file.
-    await deleteInContainer(folder).catch(() => {})
+    await withinLimit(deleteInContainer(folder), DELETE_TIMEOUT_MS, `${folder} was not deleted`).catch(() => {})
     await remove()
   }
 }
@@ -38,5 +38,5 @@ async function deleteInContainer(folder: string): Promise<void> {
     },
   })
   await container.start()
-  await withinLimit(container.wait({ condition: 'removed' }), DELETE_TIMEOUT_MS, `${folder} was not deleted`)
+  await container.wait({ condition: 'removed' })
 }

@@ -13,7 +13,6 @@ import { readFile } from 'node:fs/promises'
 import type Dockerode from 'dockerode'
 import { listFolder } from '#kit/system/litter.ts'
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
-import { withinLimit } from '../engine/time-limit.ts'
 import { runWithLimits } from './engine-limits.ts'
 import { findProgram } from './host-program.ts'
 import {
@@ -27,6 +26,7 @@ import {
   pauseRecipe,
 } from './recipes.ts'
 import { hostFilesOf, stampOf, tarStream } from './root-filesystem.ts'
+import { withinLimit } from './time-limit.ts'
 
 export interface ImageProgress {
   readonly reference: string

@@ -1,6 +1,6 @@
 /** Runs one command in a fresh container, waits for its end, and removes it: for checks and tests of images. */
 import type Dockerode from 'dockerode'
-import { withinLimit } from '../engine/time-limit.ts'
+import { withinLimit } from './time-limit.ts'
 
 export interface ContainerCommand {
   readonly image: string

@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto'
 import { type Duplex, PassThrough } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
-import { withinLimit } from '../engine/time-limit.ts'
+import { withinLimit } from '../images/time-limit.ts'
 
 export interface ExecResult {
   readonly exitCode: number

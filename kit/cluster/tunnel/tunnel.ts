@@ -12,7 +12,7 @@ import { type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:
 import { Duplex, PassThrough } from 'node:stream'
 import type Dockerode from 'dockerode'
 import { attachTo } from '#kubelet/given/docker/docker-client.ts'
-import { withinLimit } from '../engine/time-limit.ts'
+import { withinLimit } from '../images/time-limit.ts'
 
 /** The exit code, or the signal that has ended the program. */
 export type ProgramEnd = readonly [code: number | null, signal: NodeJS.Signals | null]
@@ -63,8 +63,7 @@ export async function openTunnel(docker: Dockerode, options: Dockerode.Container
   const remove = () => container.remove({ force: true }).catch(() => {})
   try {
     // No sequence of bytes may mean "detach".
-    const attached = attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
-    const socket = await withinLimit(attached, ANSWER_TIMEOUT_MS, 'The engine did not attach to the container')
+    const socket = await attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
     await container.start()
     void closeAfterExit(container, socket)
     return speakWithAgent(docker, socket, remove)

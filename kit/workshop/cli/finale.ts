@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util'
 import type Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot/boot.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { obstacleToInstalling, refusalOf } from '#cluster/engine/ensure-docker-engine.ts'
 import { hasCluster, removeOwnVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
@@ -30,7 +31,6 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { SHOP } from '../../examples/shop/releases.ts'
 import { addressOf, showInBrowser } from './cluster/open.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
@@ -46,7 +46,7 @@ import { bootWithProgress } from './up/progress.ts'
 export async function main(args: string[]): Promise<number> {
   const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
   const manifest = readShopManifest(repositoryRoot)
-  await demandDocker(createDockerClient())
+  await demandDocker(createEngineClient())
   await emptyDirectory(clusterDirectory(name))
   const components = await judgeOwnComponents(repositoryRoot)
   console.log(whoseComponents(components, manifest))
@@ -95,7 +95,7 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
     throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
   }
   await tearDown(directory)
-  const volumeNote = await removeOwnVolume(createDockerClient(), directory)
+  const volumeNote = await removeOwnVolume(createEngineClient(), directory)
   if (volumeNote) console.log(volumeNote)
   rmSync(root, { recursive: true, force: true })
   claimDirectory(directory, true)
@@ -105,7 +105,7 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
 /** Returns why there is no page, or undefined if there is one. */
 async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest): Promise<string | undefined> {
   const { directory } = cluster
-  const docker = createDockerClient()
+  const docker = createEngineClient()
   const result = await bootWithProgress(cluster, flags)
   if (!result.ready) return failureOf(directory, result)
   const { limits, faults } = findingsOf(result)

@@ -1,6 +1,7 @@
 /** `npm run cluster -- open`: shows a Service in the browser. */
 import { spawn } from 'node:child_process'
 import { type ClusterDirectory, clusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { obstacleTo } from '#cluster/network/ports.ts'
 import { otherEngine } from '#cluster/operations/engine-problems.ts'
@@ -12,7 +13,6 @@ import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { checkApiServerIsStarted } from './stopped-api-server.ts'
 
 const BROWSER_OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer.exe' }
@@ -27,7 +27,7 @@ export async function open(target: string, flags: { name: string; namespace: str
     throw new UsageError(
       'The pods of this cluster are only simulated, and serve no page. Start it without --runtime fake.',
     )
-  const docker = createDockerClient()
+  const docker = createEngineClient()
   const problem = await otherEngine(docker, directory)
   if (problem) throw new UsageError(problem)
   const localPort = wholeNumber('--port', flags.port ?? '0', 0, 65_535)

@@ -1,17 +1,15 @@
 /** A mock engine that takes each request, and then never finishes it. */
-import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createFileCopier } from '../host/file-copier.ts'
-import { importImage } from '../images/ensure-images.ts'
-import { runProgram } from '../images/host-program.ts'
-import { runInContainer } from '../images/run-in-container.ts'
-import { openTunnel } from '../tunnel/tunnel.ts'
+import { importImage } from './ensure-images.ts'
+import { runProgram } from './host-program.ts'
+import { runInContainer } from './run-in-container.ts'
 
 const never = () => new Promise(() => {})
 const done = async () => {}
-const container = { id: 'host', modem: { dial: never }, start: done, remove: done, wait: never, putArchive: never }
-const docker = { createContainer: async () => container, importImage: never } as never
-const files = new Map([['/file', fileURLToPath(import.meta.url)]])
+const docker = {
+  createContainer: async () => ({ start: done, remove: done, wait: never }),
+  importImage: never,
+} as never
 
 it.each([
   [
@@ -22,8 +20,6 @@ it.each([
     'The image demo:1 was not imported',
     () => importImage(docker, { reference: 'demo:1', files: new Map(), config: [], check: '' }, ''),
   ],
-  ['The files of the components did not reach the container host', createFileCopier(container as never, () => files)],
-  ['The engine did not attach to the container', () => openTunnel(docker, {})],
 ])('a wait ends with: %s', async (message, wait) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
