@@ -1,5 +1,6 @@
 /**
- * Counts the days by which a submission is late. A student's own due date in Moodle counts if it is later than `due`.
+ * Counts the days by which a submission is late. A student's own due date in Moodle counts if it is later than `due`,
+ * or if there is no `due`.
  *
  * Moodle and Blackboard write times without a zone. Such a time is read in the instructor's `time_zone`, or else with
  * the offset of `due`. If the zone stays unknown, so does the exact number of days.
@@ -19,7 +20,8 @@ export interface Lateness {
   readonly question?: Question
 }
 
-const DAY_MS = 24 * 60 * 60 * 1000
+const MINUTE_MS = 60 * 1000
+const DAY_MS = 24 * 60 * MINUTE_MS
 /** The zones of the world lie between these. */
 const ANY_ZONE = ['+14:00', '-12:00']
 const LOCAL_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
@@ -32,34 +34,43 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
     const matters = new Set(possible.map(keptAfter)).size > 1
     return { days, kept: keptAfter(days), ...(matters && question && { question }) }
   }
-  const unknown = (reason: string) =>
-    between([0, Number.MAX_SAFE_INTEGER], {
-      text: `${reason}. By how many days?`,
-      lines: [
-        answerAbout(grade.id, 'To count it as on time:', 'late_days: 0'),
-        answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1'),
-      ],
-    })
+  const howLate = (reason: string): Question => ({
+    text: `${reason}. By how many days?`,
+    lines: [
+      answerAbout(grade.id, 'To count it as on time:', 'late_days: 0'),
+      answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1'),
+    ],
+  })
+  const unknown = (reason: string) => between([0, Number.MAX_SAFE_INTEGER], howLate(reason))
   const { late_days, submitted = grade.submitted } = decisions.students?.[grade.id] ?? {}
   if (late_days !== undefined) return between([late_days])
-  if (submitted === undefined || decisions.due === undefined) {
+  // A date alone lasts until its end.
+  const due = (decisions.due ?? grade.due)?.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59')
+  if (submitted === undefined || due === undefined) {
     return grade.late ? unknown('Canvas says that it is late') : between([0])
   }
-  // A date alone lasts until its end.
-  const due = decisions.due.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59:59')
   if (readTime(submitted) === undefined) return unknown(`"${submitted}" cannot be read as a time, so it may be late`)
   if (grade.due !== undefined && readTime(grade.due) === undefined) {
     return unknown(`The student's own due date, "${grade.due}", cannot be read as a time, so the work may be late`)
   }
   const zone = decisions.time_zone ?? offsetIn(due)
-  const days = (zone ? [zone] : ANY_ZONE).map((each) => {
-    const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
-    return daysBetween(dueMs, instantOf(submitted, each), each)
-  })
-  return between(days, {
+  // A deadline without seconds includes its whole minute.
+  const graceMs = /\d:\d\d:\d\d/.test(due) ? 0 : MINUTE_MS - 1
+  const daysAt = (time: string) =>
+    (zone ? [zone] : ANY_ZONE).map((each) => {
+      const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
+      return daysBetween(dueMs + graceMs, instantOf(time, each), each)
+    })
+  const lateness = between(daysAt(submitted), {
     text: `Whether "${submitted}" is late depends on the time zone`,
     lines: [{ label: "If the course is in this computer's zone:", line: `time_zone: ${LOCAL_ZONE}` }],
   })
+  const { changedAfterwards } = grade
+  if (lateness.question || changedAfterwards === undefined || submitted !== grade.submitted) return lateness
+  const reason =
+    `The worksheet says "${submitted}", but the upload has a file of ${changedAfterwards}. ` +
+    'Download the worksheet again, because the work may be late'
+  return between([lateness.days, Math.min(...daysAt(changedAfterwards))], howLate(reason))
 }
 
 /** Each day ends when the zone's clocks show the time of `due` again, so it can have 23 or 25 hours. */
@@ -70,9 +81,12 @@ function daysBetween(dueMs: number, submittedMs: number, zone: string): number {
   return Math.max(1, Math.ceil((clockAt(submittedMs) - clockAt(dueMs)) / DAY_MS))
 }
 
-/** A time in `Z` is often a converted one, and says nothing about the zone of the course. */
+/**
+ * Two offsets say nothing about the zone of the course: a time in `Z` is often a converted one, and `-12:00` means
+ * "anywhere on earth".
+ */
 function offsetIn(time: string): string | undefined {
-  return /[+-].+/.exec(zoneIn(time) ?? '')?.[0]
+  return /(?!-12)[+-].+/.exec(zoneIn(time) ?? '')?.[0]
 }
 
 function instantOf(time: string, zone: string): number {

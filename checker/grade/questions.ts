@@ -37,8 +37,9 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
     ({ student, isColumn }) => isColumn || (student === undefined ? isTimed : student === id),
   )
   const owner = { label: "With the student's id in place of ID:", line: `owners: { ${JSON.stringify(id)}: ID }` }
+  const nobody = { label: 'To leave it out:', line: `owners: { ${JSON.stringify(id)}: [] }` }
   return [
-    ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner] }] : []),
+    ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner, nobody] }] : []),
     ...reused.map(questionAboutReuse),
     ...[latenessOf(grade, decisions).question ?? []].flat(),
     ...questionsAboutPoints(grade, decisions, counts),

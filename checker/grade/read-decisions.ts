@@ -58,10 +58,7 @@ export function readDecisions(
     knownIds?.has(String(value)) === false
       ? fail(where, `names "${value}", which is no id on the roster`)
       : text(value, where)
-  const ids: Read = (value, where) => {
-    const all = [value].flat().map((each) => id(each, where))
-    return all.length > 0 ? all : fail(where, 'must name a student')
-  }
+  const ids: Read = (value, where) => [value].flat().map((each) => id(each, where))
   const groups: Read = (value, where) => {
     if (!Array.isArray(value) || !value.every(Array.isArray)) {
       return fail(where, 'must be a list of lists of ids, such as [["4711", "4712"]]')

@@ -171,8 +171,16 @@ function participantsIn({ rows }: Table, column: number): (readonly string[])[] 
   return rows.filter((row) => most !== undefined && wordOf(row) === most)
 }
 
-/** `50.00` or `50,00`. Undefined if it is not a number. */
+/** `50.00`, `50,00`, `1,000.00`, `1.000,00` or `1 000,00`. Undefined if it is not a number. */
 export function numberIn(cell: string): number | undefined {
-  const text = cell.normalize('NFKC').trim()
+  const text = withoutGrouping(cell)
   return /^-?\d+([.,]\d+)?(e[+-]?\d+)?$/i.test(text) ? Number(text.replace(',', '.')) : undefined
+}
+
+/** Removes the separators of thousands. It leaves `1,000` as it is, because that comma may be a decimal one. */
+export function withoutGrouping(cell: string): string {
+  const text = cell.normalize('NFKC').trim()
+  const [, separator, fraction] = /^-?\d{1,3}([ '’.,])\d{3}(?:\1\d{3})*((?!\1)[.,]\d+)?$/.exec(text) ?? []
+  if (separator === undefined || (!fraction && /^-?\d+[.,]\d+$/.test(text))) return text
+  return text.replaceAll(separator, '')
 }

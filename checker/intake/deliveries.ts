@@ -11,12 +11,23 @@ import { copyNumber } from './copy-names.ts'
 import { asOriginal, findNamesakes, withOwnIds } from './download-names.ts'
 import { findSubmissions, type Search } from './find-submissions.ts'
 import type { FoundSubmission, Upload } from './found-submission.ts'
+import { isFromMoodle } from './owners.ts'
 import { findNotedPasses } from './passed-at-home.ts'
-import { type Course, identify, isKnown, mayBelongTo } from './students.ts'
+import { type Course, identify, isKnown, mayBelongTo, splitTutorials } from './students.ts'
 import { type MergedRecords, mergeSubmittedRecords } from './submitted-record.ts'
-import { readNote } from './take-in.ts'
 import { findUnjudged } from './unjudged.ts'
-import { type ChosenFiles, chooseFiles, compare, submittedMsOf } from './versions.ts'
+import {
+  type ChosenFiles,
+  chooseFiles,
+  compare,
+  helpersOf,
+  isSentAfterwards,
+  readContent,
+  submittedMsOf,
+} from './versions.ts'
+
+/** The student's computer may be in another time zone than the course. */
+const CLOCK_SLACK_MS = 12 * 60 * 60 * 1000
 
 export interface Delivery
   extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
@@ -36,8 +47,8 @@ export async function receive(paths: readonly string[], options: Search & Course
   const { labs, roster = [], stored = [], isOneStudent } = options
   const evidence = { labs, stored, hasRoster: roster.length > 0, isKnown: (name: string) => isKnown(name, options) }
   const found = await findSubmissions(paths, options, evidence)
-  const all = isOneStudent ? found.map(asOriginal) : found
-  const namesakes = isOneStudent ? new Map<FoundSubmission, string>() : findNamesakes(all)
+  const all = isOneStudent ? found.map(asOriginal) : splitTutorials(found, options)
+  const namesakes = isOneStudent ? new Map<FoundSubmission, string>() : findNamesakes(all, roster)
   const rivals = isOneStudent ? [] : findRivals(all, options, namesakes)
   const uploads = uploadsByStudent(all, options, new Map([...namesakes, ...rivals]))
 
@@ -46,7 +57,7 @@ export async function receive(paths: readonly string[], options: Search & Course
   return [...uploads.values()].map((own) => {
     const team = own.flatMap((upload) => upload.team).filter(({ question }) => !question)
     const unassigned = guesses.flatMap(({ upload, fits }) => (team.some(fits) ? upload : []))
-    const delivery = putTogether(own, unassigned, labs)
+    const delivery = putTogether(own, unassigned, options)
     const others = stored.filter(({ id, path, question }) => path === delivery.source && !question && !uploads.has(id))
     const remarks = [
       ...new Set(own.flatMap(({ remark }) => remark ?? [])),
@@ -106,7 +117,7 @@ export function groupByWork(deliveries: readonly Delivery[]): [Delivery, ...Deli
 }
 
 /** @param unassigned uploads that still wait for their owner, who may be this student */
-function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], labs: readonly Lab[]): Delivery {
+function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], { labs, steps }: Search): Delivery {
   const rank = (upload: Upload) => [
     Number(upload.work !== undefined),
     Number(!upload.student.claimed),
@@ -131,7 +142,7 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
   // The latest upload tells the time. It may be a partner's, which has no entry for this student's report.
   const students = combined.map((upload) => {
     const { submitted: _time, late: _late, due: _due, ...untimed } = upload.student
-    return repeatsPartner(upload, combined, chosen) ? untimed : upload.student
+    return addsNothing(upload, combined, chosen, steps) ? untimed : { ...upload.student, ...changedAfterwards(upload) }
   })
   const student: Student = Object.assign({}, ...students.reverse())
   const { source, problem } = first
@@ -149,16 +160,39 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
   }
 }
 
-/** True for an upload that adds nothing to what a partner has handed in earlier. It does not make the work late. */
-function repeatsPartner(upload: Upload, all: readonly Upload[], chosen: ReadonlyMap<Lab, ChosenFiles>): boolean {
+/** True for an upload that changes no judged code of what was handed in earlier. It does not make the work late. */
+function addsNothing(
+  upload: Upload,
+  all: readonly Upload[],
+  chosen: ReadonlyMap<Lab, ChosenFiles>,
+  steps: readonly string[] | undefined,
+): boolean {
   const timeOf = (each: Upload) => [submittedMsOf(each), Number(each.student.late ?? false)]
-  const earlier = all.filter((other) => other.sender !== upload.sender && compare(timeOf(other), timeOf(upload)) < 0)
-  const arrivedEarlier = (lab: Lab, path: string, file: string) =>
-    earlier.some(({ work }) => {
-      const other = work?.get(lab.name)?.get(path)
-      return other !== undefined && readNote(other) === readNote(file)
+  // A file that was sent afterwards has no time.
+  const earlier = all.filter((other) => !isSentAfterwards(other) && compare(timeOf(other), timeOf(upload)) < 0)
+  const addsTo = ([lab, files]: [Lab, ChosenFiles]) => {
+    const graded = lab.steps.filter(({ id }) => steps?.includes(id))
+    const paths = steps ? graded.flatMap((step) => [...step.files, ...helpersOf(step, lab, files)]) : [...files.keys()]
+    return paths.some((path) => {
+      const version = files.get(path)
+      if (!version) return false
+      const { text, isUntouched } = readContent(version.file, lab, path)
+      const hasIt = (each: Upload) => {
+        const file = each.work?.get(lab.name)?.get(path)
+        return each === version.upload || (file !== undefined && readContent(file, lab, path).text === text)
+      }
+      return !isUntouched && hasIt(upload) && !earlier.some(hasIt)
     })
-  const addsNothingTo = ([lab, files]: [Lab, ChosenFiles]) =>
-    [...files].every(([path, version]) => version.upload !== upload || arrivedEarlier(lab, path, version.file))
-  return earlier.some(({ work }) => work) && [...chosen].every(addsNothingTo)
+  }
+  return earlier.some(({ work }) => work) && ![...chosen].some(addsTo)
+}
+
+/** Moodle's times are in the worksheet, which may be older than the download. Only an archive keeps its files' times. */
+function changedAfterwards(upload: Upload): Pick<Student, 'changedAfterwards'> {
+  const { owner, student, archive, modifiedMs } = upload
+  if (!isFromMoodle(owner) || student.submitted === undefined || archive === undefined) return {}
+  // A zip has the time that the student's clock showed, which is unpacked as a time of this machine's zone.
+  const clockMs = modifiedMs - new Date(modifiedMs).getTimezoneOffset() * 60_000
+  const isLater = clockMs > submittedMsOf(upload) + CLOCK_SLACK_MS
+  return isLater ? { changedAfterwards: new Date(clockMs).toISOString().slice(0, 16) } : {}
 }

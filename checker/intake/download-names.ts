@@ -8,7 +8,7 @@
 import type { Owner } from '../shared/submission.ts'
 import { originalFolder } from './copy-names.ts'
 import type { FoundSubmission } from './found-submission.ts'
-import { keyOf } from './roster.ts'
+import { keyOf, type Roster } from './roster.ts'
 
 /** Folder names in every clone. */
 const COMMON_NAME =
@@ -61,7 +61,7 @@ export function asOriginal(found: FoundSubmission): FoundSubmission {
  * Finds the submissions that share a name, and may all the same be those of different people. Returns an id for each
  * that no other has.
  */
-export function findNamesakes(all: readonly FoundSubmission[]): Map<FoundSubmission, string> {
+export function findNamesakes(all: readonly FoundSubmission[], roster: Roster): Map<FoundSubmission, string> {
   const byName = new Map<string, FoundSubmission[]>()
   for (const found of all.filter(({ owner }) => owner.id === undefined)) {
     const name = keyOf(
@@ -71,7 +71,7 @@ export function findNamesakes(all: readonly FoundSubmission[]): Map<FoundSubmiss
     if (byName.has(key)) byName.get(key)!.push(found)
     else byName.set(key, [found])
   }
-  return withOwnIds([...byName.values()].filter(mayBeSeveralPeople).flat())
+  return withOwnIds([...byName.values()].filter((sameName) => mayBeSeveralPeople(sameName, roster)).flat())
 }
 
 /** The id is the name of the file, or its path if another has the same name. */
@@ -89,8 +89,10 @@ export function isUnnamed({ owner }: FoundSubmission): boolean {
   return isDownloadName(owner.name) || isCommonName(originalFolder(owner.name))
 }
 
-function mayBeSeveralPeople(sameName: readonly FoundSubmission[]): boolean {
+function mayBeSeveralPeople(sameName: readonly FoundSubmission[], roster: Roster): boolean {
   if (new Set(sameName.map(({ owner }) => owner)).size < 2) return false
   const names = sameName.flatMap(({ record }) => (record?.name ? [keyOf(record.name)] : []))
-  return isUnnamed(sameName[0]!) || new Set(names).size > 1
+  const name = keyOf(nameOf(sameName[0]!.owner))
+  const ids = roster.flatMap(({ id, keys }) => (keys.includes(name) ? id : []))
+  return isUnnamed(sameName[0]!) || new Set(names).size > 1 || new Set(ids).size > 1
 }

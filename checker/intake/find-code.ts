@@ -115,7 +115,11 @@ export function arrange(files: readonly SubmittedFile[], labs: readonly Lab[], w
     .sort(
       (a, b) => Number(isBackup(a.from)) - Number(isBackup(b.from)) || b.copy - a.copy || b.modifiedMs - a.modifiedMs,
     )
-  const homes = code.flatMap((file) => homeOf(file, labs, within) ?? [])
+  const inNamedLab = code.flatMap((file) => homeOf(file, labs, within) ?? [])
+  // A course has its own numbers, so `lab1.zip` may hold the files of our lab 3.
+  const inAnyLab = inNamedLab.every(isOfStep) ? [] : code.flatMap((file) => homeOf(file, labs, 'any') ?? [])
+  const isMisnumbered = inAnyLab.filter(isOfStep).length > 2 * inNamedLab.filter(isOfStep).length
+  const homes = isMisnumbered ? inAnyLab : inNamedLab
   // A file that the learner has added belongs to the lab of the others in its folder.
   const strangers = code.flatMap(({ from, file }) => {
     const path = from.join('/')
@@ -142,9 +146,14 @@ interface Home {
   readonly path: string
 }
 
-function homeOf({ from, file }: SubmittedFile, labs: readonly Lab[], within?: Lab): Home | undefined {
+function isOfStep({ lab, path }: Home): boolean {
+  return lab.steps.some(({ files }) => files.includes(path))
+}
+
+/** @param within with `any`, the names of folders do not decide the lab */
+function homeOf({ from, file }: SubmittedFile, labs: readonly Lab[], within?: Lab | 'any'): Home | undefined {
   const named = from.findLastIndex((part, index) => index < from.length - 1 && labNamed(part, labs) !== undefined)
-  const lab = named >= 0 ? labNamed(from[named]!, labs) : within
+  const lab = within === 'any' ? undefined : named >= 0 ? labNamed(from[named]!, labs) : within
   const src = from.indexOf('src', named + 1)
   const start = (src < 0 ? named : src) + 1
   const at = (index: number) => [...from.slice(0, index), ''].join('/')

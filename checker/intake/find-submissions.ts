@@ -10,7 +10,7 @@ import type { Lab } from '#course/catalog.ts'
 import { isLitter, listFolder } from '#kit/system/litter.ts'
 import type { Owner } from '../shared/submission.ts'
 import { Allowance } from './allowance.ts'
-import { ARCHIVE, CODE, isBackup, JSON_FILE, withoutExtension } from './copy-names.ts'
+import { ARCHIVE, CODE, JSON_FILE, withoutExtension } from './copy-names.ts'
 import { arrange, findCode, findLabsFolder, holdsWork, labNamed, listArrived, type SubmittedFile } from './find-code.ts'
 import { arrangeHandIns, handInsBelow, hasOriginalName, holdsHandIns, NO_HAND_IN } from './find-hand-ins.ts'
 import type { FoundSubmission } from './found-submission.ts'
@@ -24,6 +24,8 @@ export interface Search {
   readonly labs: readonly Lab[]
   /** True if hand-ins of incidents are wanted, in the place of code. */
   readonly wantsHandIns?: boolean
+  /** The ids of the steps that are graded. Without them, all code counts. */
+  readonly steps?: readonly string[] | undefined
   /** An empty folder for unpacked archives. It must exist until the submissions have been read. */
   readonly scratch: string
   /** The name of the assignment, if the folder of its repositories does not tell it. */
@@ -308,7 +310,7 @@ function nothing(place: Place, problem?: string, code: readonly SubmittedFile[] 
 }
 
 function unreadable(place: Place, problem: string): FoundSubmission[] {
-  const unread = isBackup(place.inner) ? [] : [`${basename(place.source)} was refused (${problem})`]
+  const unread = [`${basename(place.source)} was refused (${problem})`]
   return nothing(place, problem).map((each) => ({ ...each, unread }))
 }
 

@@ -28,6 +28,14 @@ export function readRoster(file: string, idColumn?: string): Roster {
   const table = readTable(file)
   if (table.rows.length === 0) throw new Error(`${file} has no rows below its header`)
   const people = peopleIn(table, idColumn).filter((person) => person !== undefined)
+  const names = new Map(people.map(({ id, name }) => [id, name]))
+  const twin = people.find(({ id, name }) => keyOf(names.get(id)!) !== keyOf(name))
+  if (twin) {
+    throw new Error(
+      `${file}: ${twin.name} and ${names.get(twin.id)} have the same id, "${twin.id}". A spreadsheet program may ` +
+        'have shortened long numbers. Export the file again, or name another column with --id-column.',
+    )
+  }
   if (people.length > 0) return people
   throw new Error(`${file} has no column that looks like student ids. Name the column with --id-column.`)
 }

@@ -10,6 +10,7 @@
 import { basename } from 'node:path'
 import type { Decisions } from '../shared/decisions.ts'
 import type { Owner, Student } from '../shared/submission.ts'
+import { withoutExtension } from './copy-names.ts'
 import { claimedName, isUnnamed, nameOf } from './download-names.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { canvasReadings, isFromMoodle } from './owners.ts'
@@ -61,6 +62,31 @@ export function identify(found: FoundSubmission, course: Course, namesakeId?: st
     })
   })
   return [...students, ...partners].filter(({ id }, at, all) => all.findIndex((each) => each.id === id) === at)
+}
+
+/**
+ * A folder with a group's name may be a team's work, or hold what a tutor has collected. If the uploads in it name
+ * different students, each gets an owner of its own, about whom the instructor is asked.
+ */
+export function splitTutorials(all: readonly FoundSubmission[], course: Course): FoundSubmission[] {
+  const { roster = [] } = course
+  const inner = new Map<FoundSubmission, { owner: Owner; id: string }>()
+  for (const found of all) {
+    const [first] = found.owner.id === undefined ? identify(found, course) : []
+    if (first?.group === undefined || first.decidedAs !== undefined) continue
+    const parts = found.source.split('/').map(withoutExtension)
+    const name = parts[parts.lastIndexOf(found.owner.name) + 1] ?? ''
+    const person = personWith(roster, [nameOf({ name })])
+    if ('id' in person) inner.set(found, { owner: { name: `${found.owner.name}/${name}` }, id: person.id })
+  }
+  return all.map((found) => {
+    const own = inner.get(found)
+    if (!own || ![...inner].some(([other, { id }]) => other.owner === found.owner && id !== own.id)) return found
+    const doubt =
+      `"${found.owner.name}" is a group on the roster, but the uploads in it name different students. If the groups ` +
+      'are tutorials, delete their column from the roster, and put all uploads into one folder. If it is a team, name its members under owners'
+    return { ...found, owner: own.owner, doubt }
+  })
 }
 
 /** True if the roster or the decisions have a student or a group of this name. */

@@ -3,7 +3,8 @@
  * same sender.
  *
  * The rest of the intake may guess which files count. This file compares the result with all that has arrived, so a
- * wrong guess costs a question, and no points. Untouched stubs, identical copies and evident backups raise none.
+ * wrong guess costs a question, and no points. Untouched stubs and identical copies raise none, and neither does a
+ * backup, unless it is newer or has more parts than the judged file.
  */
 import { basename, join, posix } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
@@ -15,7 +16,7 @@ import { isBackup, originalFile, withoutTextEnding } from './copy-names.ts'
 import type { SubmittedFile } from './find-code.ts'
 import type { Upload } from './found-submission.ts'
 import { readNote } from './take-in.ts'
-import { type ChosenFiles, follows, helpersOf, readContent, replaces, type Version } from './versions.ts'
+import { type ChosenFiles, follows, helpersOf, modifiedMsOf, readContent, replaces, type Version } from './versions.ts'
 
 /** Of one step. Further reasons do not help the instructor. */
 const MAX_DOUBTS = 3
@@ -76,8 +77,13 @@ function findInLab({ combined, uncertain }: Arrived, lab: Lab, chosen: ChosenFil
     for (const path of pathsOf(other)) {
       const version = chosen.get(path)
       const isCombined = combined.includes(other.upload)
-      if (backups.has(other.file) && !(version && backups.has(version.file))) continue
-      if (!mayBeMeant(other, version, lab, path, isCombined)) continue
+      const isOldBackup =
+        backups.has(other.file) &&
+        version !== undefined &&
+        !backups.has(version.file) &&
+        modifiedMsOf(other.file) <= modifiedMsOf(version.file)
+      const isOutdated = (own: Version) => isOldBackup || (isCombined && replaces(own, other))
+      if (!mayBeMeant(other, version, lab, path, isOutdated)) continue
       const steps = stepsByPath.get(path)!
       const isCopy = isCombined && isPlacedAs(other, path) && steps.some((step) => step.files.includes(path))
       if (isCopy) ambiguous.set(path, { path, steps: steps.map(({ id }) => id) })
@@ -98,14 +104,21 @@ function isReplaced(step: Step, unread: Upload, lab: Lab, chosen: ChosenFiles): 
   return step.files.length > 0 && step.files.every(isWrittenLater)
 }
 
-function mayBeMeant(other: Version, judged: Version | undefined, lab: Lab, path: string, isCombined: boolean): boolean {
+/** @param isOutdated whether the judged version has taken the place of the other one */
+function mayBeMeant(
+  other: Version,
+  judged: Version | undefined,
+  lab: Lab,
+  path: string,
+  isOutdated: (judged: Version) => boolean,
+): boolean {
   const own = readContent(other.file, lab, path)
   if (!judged) return !own.isUntouched
   const { text, unwritten, isUntouched } = readContent(judged.file, lab, path)
   if (own.text === text) return false
   const missing = [...unwritten].slice(0, MAX_PARTS)
   if (missing.some((part) => !own.unwritten.has(part) && own.text.includes(part.split('.').at(-1)!))) return true
-  return !own.isUntouched && (isUntouched || !isCombined || !replaces(judged, other))
+  return !own.isUntouched && (isUntouched || !isOutdated(judged))
 }
 
 /** Without the student's own tests, and the files of other labs. */

@@ -98,7 +98,7 @@ function placeLooseHelpers(chosen: Map<string, Version>, lab: Lab, uploads: read
 const MAX_PATHS = LIMITS.filesPerLab
 
 /** The paths of the student's own files that a step imports, directly or not. They may be missing. */
-export function helpersOf(step: Step, lab: Lab, chosen: ChosenFiles): string[] {
+export function helpersOf(step: Step, lab: Lab, chosen: ReadonlyMap<string, Pick<Version, 'file'>>): string[] {
   const stepFiles = new Set(lab.steps.flatMap(({ files }) => files))
   const paths = new Set(step.files)
   // The set grows while it is read.
@@ -145,7 +145,7 @@ export function follows(next: Upload, earlier: Upload): boolean {
 }
 
 /** A file that the instructor names beside the download. */
-function isSentAfterwards({ isNamedByPath, owner }: Upload): boolean {
+export function isSentAfterwards({ isNamedByPath, owner }: Upload): boolean {
   return isNamedByPath === true && owner.id === undefined
 }
 
@@ -162,7 +162,7 @@ export function submittedMsOf({ student }: Upload): number {
   return readTime(student.submitted ?? '') ?? 0
 }
 
-function modifiedMsOf(file: string): number {
+export function modifiedMsOf(file: string): number {
   return lstatSync(file).mtimeMs
 }
 

@@ -4,7 +4,7 @@ import { type FinalGrade, type FinalStep, totalOf } from '../grade/final-grade.t
 import { type Progress, progressOf } from '../grade/lesson-progress.ts'
 import type { FilledColumn } from '../grade/reused-decisions.ts'
 import { round } from '../grade/weights.ts'
-import { columnsOf, isBlackboardTitle, named, numberIn } from '../intake/columns.ts'
+import { columnsOf, isBlackboardTitle, named, numberIn, withoutGrouping } from '../intake/columns.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
 import { plainTitle, readTable, type Table, writeTable } from '../intake/spreadsheet.ts'
 import type { ClassRow } from './class-page.ts'
@@ -171,7 +171,7 @@ function targetIn(table: Table, column: string | undefined): Target {
     const title = column === undefined && titles.length === 1 ? titles[0]! : withNumber(table, column ?? '', ' [')
     if (title === undefined)
       throw new Error(`several columns could take the points. Name one with --column: ${titles.join(', ')}`)
-    return existing(table.indexOf(title), maximumIn(/\[\D*([\d.,]+)/.exec(title)?.[1], false))
+    return existing(table.indexOf(title), requiredMaximum(title, /\[\D*(\d[\d.,'’\s]*)/.exec(title)?.[1]))
   }
   const title = withNumber(table, column ?? NEW_COLUMN, ' (')
   if (title === undefined) {
@@ -187,7 +187,9 @@ function targetIn(table: Table, column: string | undefined): Target {
   }
   const index = table.indexOf(title)
   const possible = table.rows.find(isPointsPossible)?.[index]
-  return existing(index, maximumIn(possible, false))
+  // A table of the instructor's own has no maximum, and gets the points as they are.
+  const isOfCanvas = platform === 'Canvas' || /\(\d+\)$/.test(title)
+  return existing(index, isOfCanvas || possible?.trim() ? requiredMaximum(title, possible) : undefined)
 }
 
 /** Platforms add a number to an assignment's name: `Lab 6 (5501)`. Undefined when there is none, or more than one. */
@@ -197,14 +199,26 @@ function withNumber(table: Table, name: string, before: string): string | undefi
   return fitting.length === 1 ? fitting[0] : undefined
 }
 
+/** Undefined for a maximum of 0, which an assignment for extra credit has. */
+function requiredMaximum(title: string, cell = ''): Maximum | undefined {
+  if (numberIn(cell) !== undefined) return maximumIn(cell, false)
+  const cause = cell.trim() ? `"${cell}" is not a number` : `neither its title nor a row "${POINTS_POSSIBLE}" has one`
+  throw new Error(`the maximum of the column "${title}" cannot be read: ${cause}. Export the gradebook again.`)
+}
+
 function maximumIn(cell: string | undefined, isLimit: boolean): Maximum | undefined {
-  const value = numberIn(cell ?? '')
-  return value === undefined || value <= 0 ? undefined : { value, hasComma: cell!.includes(','), isLimit }
+  const text = withoutGrouping(cell ?? '')
+  const value = numberIn(text)
+  if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(text)) {
+    const whole = text.replace(/\D/, '')
+    throw new Error(`the maximum "${text}" can mean ${whole} or ${value}. Write one of these in its place.`)
+  }
+  return value === undefined || value <= 0 ? undefined : { value, hasComma: text.includes(','), isLimit }
 }
 
 /** Canvas has a row for this above the students. */
 function isPointsPossible(cells: readonly string[]): boolean {
-  return cells.some((cell) => cell.trim() === POINTS_POSSIBLE)
+  return cells.some((cell) => plainTitle(cell) === plainTitle(POINTS_POSSIBLE))
 }
 
 function explainedBy<Result>(file: string, read: () => Result): Result {

@@ -96,10 +96,15 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     const isFromCanvas = entry !== undefined && !isFromMoodle(grade)
     return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas && !grade.late
   }
+  const hasNoDue = ({ grade: { id, submitted, due } }: ClassRow) =>
+    Boolean(decisions.late?.percent_per_day && submitted) &&
+    (decisions.due ?? due ?? decisions.students?.[id]?.late_days) === undefined
+  const owned = Object.keys(decisions.owners ?? {})
+  const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
   const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
   const unused = [
     ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),
-    ...Object.keys(decisions.owners ?? {}).filter((key) => !students.some(({ decidedAs }) => decidedAs === key)),
+    ...owned.filter((key) => !leftOut.includes(key) && !students.some(({ decidedAs }) => decidedAs === key)),
   ]
   return [
     ...sentence(
@@ -112,6 +117,8 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     ...sentence('Handed in, but not judged yet', unjudged.map(nameOf)),
     ...sentence('Only in earlier runs, and not counted here', roster.length > 0 ? [] : earlier.map(nameOf)),
     ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
+    ...sentence('No deadline is known, so "late" deducts nothing. Add "due" to your decisions for', namesOf(hasNoDue)),
+    ...sentence('Left out by your decisions', leftOut),
     ...sentence(
       'These ids differ only in case, so their reports overwrite each other on macOS and Windows. Rename one submission',
       differingOnlyInCase([...ids]),

@@ -15,7 +15,7 @@ export interface Decisions {
   /** The maximum of the oral exam's mark. */
   readonly oral?: number
   readonly students?: Readonly<Record<string, StudentDecisions>>
-  /** The ids of the students to whom a submission belongs, by the submission's name. */
+  /** The ids of the students to whom a submission belongs, by the submission's name. None leaves it out. */
   readonly owners?: Readonly<Record<string, readonly string[]>> | undefined
   /** Ids of students who work together: a submission of one counts for all. */
   readonly groups?: readonly (readonly string[])[] | undefined

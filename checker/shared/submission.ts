@@ -21,6 +21,8 @@ export interface Student extends Owner {
   readonly id: string
   /** The student's own due date on the platform. */
   readonly due?: string
+  /** The time of the upload's newest file, if that is clearly after the time in Moodle's worksheet. */
+  readonly changedAfterwards?: string
   /** True if the id is from the submission itself. It must never replace the submission of another student. */
   readonly claimed?: true
   /** The reason why the roster has no match. */

@@ -116,7 +116,14 @@ export async function main(
   try {
     const paths = positionals.map((path) => resolve(path))
     const { owners, groups, students } = decisions
-    const search = { labs: catalog, wantsHandIns: incidents !== undefined, scratch, assignment: values.assignment }
+    const steps = incidents ? undefined : labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+    const search = {
+      labs: catalog,
+      steps,
+      wantsHandIns: incidents !== undefined,
+      scratch,
+      assignment: values.assignment,
+    }
     const isOneStudent = values.format in FORMATS_OF_ONE
     const stored = isOneStudent ? [] : store?.readAll()
     const received = await receive(paths, { ...search, isOneStudent, stored, roster, owners, groups, students })

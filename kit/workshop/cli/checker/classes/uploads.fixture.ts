@@ -176,8 +176,11 @@ export function gradebookOf(platform: Platform, uploads: readonly Upload[]): str
 }
 
 export function pack(files: Files, folder: string, modified: Date): Buffer {
-  const entries = Object.entries(inFolder(folder, files)).map(([path, content]) => [path, Buffer.from(content)])
-  return Buffer.from(zipSync(Object.fromEntries(entries), { level: 0, mtime: modified }))
+  const entries = Object.entries(inFolder(folder, files)).map(([path, content]) => [
+    path,
+    [Buffer.from(content), { mtime: path.includes('old/') ? timeOf(1, 10) : modified }],
+  ])
+  return Buffer.from(zipSync(Object.fromEntries(entries), { level: 0 }))
 }
 
 function inFolder(folder: string, files: Files): Files {
