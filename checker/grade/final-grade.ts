@@ -1,12 +1,17 @@
 /** The points from the tests, changed by the instructor's decisions, which are applied each time a report is written. */
 import { counted } from '#kit/counted.ts'
-import type { Decisions, Telling } from '../shared/decisions.ts'
+import type { Decisions, Question, Telling } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { oralOf } from './oral-marks.ts'
 import { earnsShare, RULES, type Share, shareOf } from './partial-credit.ts'
-import type { Question } from './pasted-answers.ts'
-import { questionAboutMaximum, questionsAbout, stepsInDoubt, undecidedSteps } from './questions.ts'
+import {
+  questionAboutMaximum,
+  questionsAbout,
+  questionsAboutOldPoints,
+  stepsInDoubt,
+  undecidedSteps,
+} from './questions.ts'
 import { isListed, round, weightOf } from './weights.ts'
 
 export interface FinalStep {
@@ -45,6 +50,8 @@ export interface FinalGrade {
   /** The same questions, with their answers. */
   readonly asked: readonly Question[]
   readonly inDoubt: readonly StepInDoubt[]
+  /** The name of the upload, for the answers. */
+  readonly upload?: string | undefined
   readonly lateDays: number
   readonly hidden: Telling
   /** The steps for which the instructor gives partial credit. */
@@ -96,6 +103,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   const counts = wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0
   const asked = [
     ...questionsAbout(grade, decisions, counts),
+    ...questionsAboutOldPoints(grade, decisions, steps),
     ...oral.questions,
     ...(lacksMaximum ? [questionAboutMaximum(grade)] : []),
   ]
@@ -116,6 +124,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
       hasPassed: status === 'passed',
       seed,
     })),
+    upload: own.upload,
     lateDays,
     hidden: decisions.hidden ?? 'count',
     ...(decisions.partial && { partial: decisions.partial }),

@@ -3,7 +3,6 @@
  * judge.
  */
 
-import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '#course/catalog.ts'
@@ -13,6 +12,7 @@ import { type IntakeLimits, NO_CODE, RejectedSubmission, takeIn } from '../intak
 import { gradeLab, mayHaveRightParts } from '../judge/judge.ts'
 import { type JudgingOptions, judgeSubmission, type Limit } from '../judge/judge-submission.ts'
 import { type KitParts, readKitParts } from '../judge/pristine-tree.ts'
+import { hashOf } from '../shared/hash-of.ts'
 import type { KeptLab, KeptStep, LabGrade, SubmissionGrade } from '../shared/results.ts'
 import type { Submission } from '../shared/submission.ts'
 import { mergeLab, onlySteps, sum } from './merge.ts'
@@ -106,6 +106,7 @@ export async function gradeDelivery(
 export function describeDelivery({
   student,
   source,
+  judged,
   replaced,
   ambiguous,
   passedAtHome,
@@ -119,6 +120,7 @@ export function describeDelivery({
   return {
     ...who,
     path: source,
+    ...(judged && { judged }),
     ...(replaced.length > 0 && { replaced }),
     ...(ambiguous && { ambiguous }),
     ...(passedAtHome && { passedAtHome }),
@@ -151,8 +153,4 @@ function keyOf(lab: Lab, submission: Submission, { kit = '', isolation }: Gradin
 
 function filesOf({ labs }: Submission, lab: string): [path: string, text: string][] {
   return [...(labs.get(lab) ?? [])].sort(([a], [b]) => (a < b ? -1 : 1))
-}
-
-function hashOf(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 32)
 }

@@ -7,9 +7,9 @@
  */
 
 import { offsetMsAt, offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
-import type { Decisions } from '../shared/decisions.ts'
+import type { Decisions, Question } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
-import { answerAbout, type Question } from './pasted-answers.ts'
+import { answerAbout } from './pasted-answers.ts'
 
 export interface Lateness {
   /** The lowest possible number. */
@@ -34,15 +34,15 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
     const matters = new Set(possible.map(keptAfter)).size > 1
     return { days, kept: keptAfter(days), ...(matters && question && { question }) }
   }
+  const { late_days, submitted = grade.submitted, upload } = decisions.students?.[grade.id] ?? {}
   const howLate = (reason: string): Question => ({
     text: `${reason}. By how many days?`,
     lines: [
-      answerAbout(grade.id, 'To count it as on time:', 'late_days: 0'),
-      answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1'),
+      answerAbout(grade.id, 'To count it as on time:', 'late_days: 0', upload),
+      answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1', upload),
     ],
   })
   const unknown = (reason: string) => between([0, Number.MAX_SAFE_INTEGER], howLate(reason))
-  const { late_days, submitted = grade.submitted } = decisions.students?.[grade.id] ?? {}
   if (late_days !== undefined) return between([late_days])
   // A date alone lasts until its end.
   const due = (decisions.due ?? grade.due)?.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59')
@@ -62,7 +62,8 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
       return daysBetween(dueMs + graceMs, instantOf(time, each), each)
     })
   const lateness = between(daysAt(submitted), {
-    text: `Whether "${submitted}" is late depends on the time zone`,
+    text: 'Which submissions are late depends on the time zone',
+    isAboutClass: true,
     lines: [{ label: "If the course is in this computer's zone:", line: `time_zone: ${LOCAL_ZONE}` }],
   })
   const { changedAfterwards } = grade

@@ -16,7 +16,7 @@ export function withEarlierPoints(old: KeptStep | undefined, next: KeptStep): Ke
   return earlier.points > withPartialCredit(next) ? { ...next, earlier } : next
 }
 
-function withPartialCredit(step: KeptStep): number {
+export function withPartialCredit(step: KeptStep): number {
   const share = step.status === 'passed' ? undefined : shareOf({ ...step, parts: step.parts ?? step.groups ?? [] })
   return share ? toTenths((step.maxPoints * share.passed) / share.total) : step.points
 }

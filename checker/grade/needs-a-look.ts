@@ -10,7 +10,6 @@ export function stepsThatNeedALook(grade: SubmissionGrade, final: FinalGrade): s
     .flatMap((lab) => finalSteps(lab, final))
     .flatMap(({ step, status, points, decided }) => {
       if (status !== 'passed') return !decided && grade.changedSincePass?.includes(step) ? `${step} ${CHANGED}` : []
-      // The decision may be the answer to a question about an earlier submission.
       return decided === 'less' ? `${step} passes, but your decisions give it ${points} points` : []
     })
 }

@@ -1,5 +1,7 @@
 /** The marks of an oral exam, from the instructor's decisions. They are added to the points of the steps. */
-import { answerAbout, type Question } from './pasted-answers.ts'
+
+import type { Question } from '../shared/decisions.ts'
+import { answerAbout } from './pasted-answers.ts'
 
 /** The part of the decisions that is about the exam. */
 interface Marks {

@@ -3,26 +3,21 @@
  * field only once, so these lines are parsed one by one, and merged with the rest of the file.
  */
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
+import type { LineToPaste } from '../shared/decisions.ts'
 
-export interface LineToPaste {
-  readonly label: string
-  readonly line: string
-}
-
-/** A question to the instructor. `report/answers.ts` adds the answers to a question about one step. */
-export interface Question {
-  readonly text: string
-  readonly lines: readonly LineToPaste[]
-}
-
-const ANSWER = /^((students|owners): \{|also_for: \[|time_zone: [^\s#])/
+const ANSWER = /^((students|owners): \{|(also_for|accept): \[|time_zone: [^\s#])/
 const ANCHOR = /[:,[{] *&([^\s,[\]{}]+)/g
 /** Each answer adds to these lists. */
-const GROWING_LISTS = ['also_for', 'excused']
+const GROWING_LISTS = ['also_for', 'accept', 'excused']
+const ABOUT_UPLOAD = ['points', 'late_days', 'confirmed']
 
-/** @param fields those of the student, such as `late_days: 1` */
-export function answerAbout(student: string, label: string, fields: string): LineToPaste {
-  return { label, line: `students: { ${JSON.stringify(student)}: { ${fields} } }` }
+/**
+ * @param fields those of the student, such as `late_days: 1`
+ * @param upload the name of the upload that they are about
+ */
+export function answerAbout(student: string, label: string, fields: string, upload?: string): LineToPaste {
+  const all = upload === undefined ? fields : `${fields}, upload: ${upload}`
+  return { label, line: `students: { ${JSON.stringify(student)}: { ${all} } }` }
 }
 
 /** The field `points` of an answer. */
@@ -35,7 +30,21 @@ export function parseWithAnswers(text: string): unknown {
   const answers = lines.map((line) => parseAnswer(line.trim(), text))
   // Empty lines keep the line numbers in error messages right.
   const rest = parse(lines.map((line, at) => (answers[at] ? '' : line)).join('\n'))
-  return merge([rest, ...answers], [])
+  return merge([rest, ...answers].map(sortByUpload), [])
+}
+
+/** Moves the answers that name an upload under that name, so that they do not collide with those about another one. */
+function sortByUpload(part: unknown): unknown {
+  const { students } = (part ?? {}) as { students?: unknown }
+  if (!isMapping(students)) return part
+  const sorted = Object.entries(students).map(([id, own]) => {
+    const { upload, ...fields } = (own ?? {}) as Record<string, unknown>
+    if (typeof upload !== 'string') return [id, own]
+    const only = (isAboutUpload: boolean) =>
+      Object.fromEntries(Object.entries(fields).filter(([name]) => ABOUT_UPLOAD.includes(name) === isAboutUpload))
+    return [id, { ...only(false), uploads: { [upload]: only(true) } }]
+  })
+  return { ...(part as object), students: Object.fromEntries(sorted) }
 }
 
 function parse(text: string): unknown {
@@ -71,5 +80,5 @@ function merge(values: readonly unknown[], path: readonly string[]): unknown {
 }
 
 function isMapping(value: unknown): value is object {
-  return typeof value === 'object' && !Array.isArray(value)
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

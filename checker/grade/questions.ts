@@ -3,14 +3,15 @@
  * until the decisions answer it. Each question comes with answers that can be pasted there.
  */
 
+import { counted } from '#kit/counted.ts'
 import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
-import type { Decisions, ReusedDecision } from '../shared/decisions.ts'
+import type { Decisions, Question, ReusedDecision } from '../shared/decisions.ts'
 import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
-import { answerAbout, pointsField, type Question } from './pasted-answers.ts'
+import { answerAbout, pointsField } from './pasted-answers.ts'
 import { isListed, round, weightOf } from './weights.ts'
 
 const MAX_REASON_LENGTH = 160
@@ -41,7 +42,8 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
   return [
     ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner, nobody] }] : []),
     ...reused.map(questionAboutReuse),
-    ...[latenessOf(grade, decisions).question ?? []].flat(),
+    ...questionsAboutLateDays(grade, decisions),
+    ...(decisions.held?.get(id) ?? []),
     ...questionsAboutPoints(grade, decisions, counts),
   ]
 }
@@ -52,6 +54,42 @@ export function questionAboutMaximum({ id, labs }: SubmissionGrade): Question {
     text: 'The maximum is 0, because no step counts in it. Change weights or bonus, or excuse the student',
     lines: [answerAbout(id, 'To give no grade:', `excused: ${listOf(steps)}`)],
   }
+}
+
+/** @param steps with the points that they give without the answers about other uploads */
+export function questionsAboutOldPoints(
+  grade: SubmissionGrade,
+  decisions: Decisions,
+  steps: readonly { readonly step: string; readonly points: number }[],
+): Question[] {
+  const { upload, outdated, excused } = decisions.students?.[grade.id] ?? {}
+  const doubted = stepsInDoubt(grade, decisions).map(({ step }) => step)
+  return steps.flatMap(({ step, points }) => {
+    const old = outdated?.points?.[step]
+    if (old === undefined || old === points || isListed(step, excused) || doubted.includes(step)) return []
+    const answer = (label: string, value: number) => answerAbout(grade.id, label, pointsField([[step, value]]), upload)
+    return {
+      text: `You gave ${step} ${counted(old, 'point')} for another upload. This upload earns ${points}`,
+      lines: [answer('To give the same points again:', old), answer('To give what it earns:', points)],
+    }
+  })
+}
+
+function questionsAboutLateDays(grade: SubmissionGrade, decisions: Decisions): Question[] {
+  const { upload, outdated } = decisions.students?.[grade.id] ?? {}
+  const { days, kept, question } = latenessOf(grade, decisions)
+  const old = outdated?.late_days
+  if (old === undefined) return question ? [question] : []
+  const before = `You gave late_days: ${old} for another upload`
+  if (question) return [question.isAboutClass ? question : { ...question, text: `${before}. ${question.text}` }]
+  if (latenessOf(grade, { ...decisions, students: { [grade.id]: { late_days: old } } }).kept === kept) return []
+  const answer = (label: string, value: number) => answerAbout(grade.id, label, `late_days: ${value}`, upload)
+  return [
+    {
+      text: `${before}. This upload counts as ${days === 0 ? 'on time' : `${counted(days, 'day')} late`}`,
+      lines: [answer('To give the same days again:', old), answer('To count it that way:', days)],
+    },
+  ]
 }
 
 /** The steps whose points the instructor has to decide. */
@@ -65,13 +103,13 @@ export function asksAboutNote(questions: readonly string[], step: string): boole
   return questions.some((question) => question.startsWith(`${step} ${PASSED_AT_HOME}`))
 }
 
-function questionAboutReuse({ field, isColumn, steps, newSteps }: ReusedDecision): Question {
+function questionAboutReuse({ student, field, isColumn, steps, newSteps }: ReusedDecision): Question {
   const past = steps.length > 0 ? `was written for ${steps.join(', ')}` : 'has points already'
   const advice = isColumn
-    ? 'Give each assignment its own column on the platform, export again, and name the column with --column'
-    : 'Give each assignment its own file of decisions, with --overrides'
+    ? 'Give each assignment its own column on the platform, export again, and name that column'
+    : 'Each assignment needs its own file of decisions. In a copy, change or delete this line'
   const answer = { label: 'If this is the same assignment:', line: `also_for: ${listOf(newSteps)}` }
-  return { text: `${field} ${past}. ${advice}`, lines: [answer] }
+  return { text: `${field} ${past}. ${advice}`, lines: [answer], isAboutClass: student === undefined }
 }
 
 function listOf(steps: readonly string[]): string {
@@ -79,20 +117,22 @@ function listOf(steps: readonly string[]): string {
 }
 
 export function undecidedSteps({ id, labs }: SubmissionGrade, decisions: Decisions): KeptStep[] {
-  const { confirmed, points = {}, excused = [] } = decisions.students?.[id] ?? {}
+  const { confirmed, confirmedSteps = [], points = {}, excused = [] } = decisions.students?.[id] ?? {}
   if (confirmed) return []
-  return labs.flatMap((lab) => lab.steps).filter(({ step }) => points[step] === undefined && !isListed(step, excused))
+  const settled = [...excused, ...confirmedSteps]
+  return labs.flatMap((lab) => lab.steps).filter(({ step }) => points[step] === undefined && !isListed(step, settled))
 }
 
 function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, counts: boolean): Question[] {
   const all = grade.labs.flatMap((lab) => lab.steps)
   const open = undecidedSteps(grade, decisions)
   const fullPoints = open.map(({ step, maxPoints }) => [step, round(maxPoints * weightOf(step, decisions))] as const)
+  const { upload } = decisions.students?.[grade.id] ?? {}
   const aboutAll = (text: string, toConfirm: string): Question => ({
     text,
     lines: [
-      answerAbout(grade.id, 'To give full points:', pointsField(fullPoints)),
-      answerAbout(grade.id, toConfirm, 'confirmed: true'),
+      answerAbout(grade.id, 'To give full points:', pointsField(fullPoints), upload),
+      answerAbout(grade.id, toConfirm, 'confirmed: true', upload),
     ],
   })
   if (grade.status === 'rejected') {

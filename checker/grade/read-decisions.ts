@@ -1,5 +1,5 @@
 /**
- * The instructor's decisions, in a separate file, `overrides.yaml`, which no run overwrites.
+ * The instructor's file: the decisions, and what they are about. No run overwrites it.
  *
  * To YAML, a step `3.10` without quotes is the number 3.1. So everything is read as text, and what must be a number is
  * made one here. A mistake in the file would silently change a grade, so it is refused.
@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs'
 import { decodeText } from '#kit/decode-text.ts'
 import { offsetMsOf, readTime } from '../intake/platform-time.ts'
-import type { Decisions } from '../shared/decisions.ts'
+import type { Decisions, Subject } from '../shared/decisions.ts'
 import { problemOfMarks } from './oral-marks.ts'
 import { parseWithAnswers } from './pasted-answers.ts'
 
@@ -21,7 +21,7 @@ export function readDecisions(
   file: string,
   knownSteps?: Pick<ReadonlySet<string>, 'has'>,
   knownIds?: ReadonlySet<string>,
-): Decisions {
+): Decisions & Subject {
   const fail = (where: string, problem: string): never => {
     throw new Error(`${file}: ${where} ${problem}`)
   }
@@ -38,6 +38,8 @@ export function readDecisions(
     (...words: readonly string[]): Read =>
     (value, where) =>
       words.find((word) => word === String(value).toLowerCase()) ?? fail(where, `must be one of ${words.join(', ')}`)
+  const isTrue: Read = (value, where) => oneOf('true', 'false')(value, where) === 'true'
+  const texts: Read = (value, where) => [value].flat().map((each) => text(each, where))
   const step: Read = (value, where) =>
     knownSteps?.has(String(value).replace(/h$/, '')) === false
       ? fail(where, `names an unknown step "${value}"`)
@@ -90,17 +92,32 @@ export function readDecisions(
     typeof value === 'string'
       ? fail(where, `must name each step, as in { "3.1": ${value} }`)
       : record(number, step)(value, where)
+  const answers = { points: byStep, late_days: number, confirmed: isTrue }
   const student = fields({
+    ...answers,
+    upload: text,
+    uploads: record(fields(answers)),
     extra: number,
     oral: number,
     excused: steps,
-    points: byStep,
     submitted: time,
-    late_days: number,
     note: text,
-    confirmed: (value, where) => oneOf('true', 'false')(value, where) === 'true',
   })
   const whole = fields({
+    submissions: texts,
+    roster: text,
+    id_column: text,
+    repositories: text,
+    steps: texts,
+    star_bonus: isTrue,
+    hidden_tests: text,
+    incidents: texts,
+    own_seeds: isTrue,
+    timeout: text,
+    gradebook: text,
+    column: text,
+    feedback: isTrue,
+    results: text,
     due: time,
     time_zone: zone,
     owners: record(ids),
@@ -109,13 +126,15 @@ export function readDecisions(
     weights: byStep,
     bonus: steps,
     also_for: steps,
+    accept: texts,
     oral: number,
     partial: (value, where) => (Array.isArray(value) ? steps(value, where) : oneOf('all')(value, where)),
     students: (value) =>
       Object.fromEntries(Object.entries(value as object).map(([id, each]) => [id, student(each, `student ${id}`)])),
-    hidden: oneOf('nothing', 'count', 'all'),
+    hidden: (value, where) =>
+      oneOf('nothing', 'count', 'all')(value, `${where} says what students see of the folder under hidden_tests, and`),
   })
-  const decisions = whole(readYaml(file) || {}, 'the file') as Decisions
+  const decisions = whole(readYaml(file) || {}, 'the file') as Decisions & Subject
   const problem = problemOfMarks(decisions)
   return problem ? fail('oral:', problem) : decisions
 }

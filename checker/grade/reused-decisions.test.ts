@@ -13,9 +13,9 @@ it('reads the record that version 0.12 has written for the steps 3.3 and 3.4', (
   )
   const decisions = { due: '2026-11-01T23:59:00Z', students: { ann: { extra: 2 } } }
   const reusedFor = (steps: string[]) =>
-    findReused(folder, { steps, file: 'results/overrides.yaml', decisions, column: undefined }).reused
+    findReused(folder, { steps, file: 'moved/overrides.yaml', decisions, column: undefined }).reused
 
-  expect(reusedFor(['3.3', '3.3h', '3.4'])).toEqual([])
+  expect(reusedFor(['3.3', '3.4'])).toEqual([])
   expect(reusedFor(['3.4', '3.5'])).toMatchObject([
     { field: 'due in overrides.yaml', newSteps: ['3.5'] },
     { student: 'ann', field: 'extra in overrides.yaml', newSteps: ['3.5'] },

@@ -20,8 +20,8 @@ import type { Store } from './store.ts'
 
 export interface RunOptions extends GradingOptions {
   readonly store?: Store | undefined
-  /** Judge also what is known and has not changed. */
-  readonly again?: boolean
+  /** Judge also what is known and has not changed: all of it, or the steps that the function chooses. */
+  readonly again?: boolean | ((delivery: Delivery, step: string) => boolean)
   readonly labsAtOnce?: number
   readonly progress?: (message: string) => void
   /** They apply to the points in the lines of progress. Stored results never depend on them. */
@@ -82,7 +82,9 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
     store?.write(merge(store.read(partial.id), { ...withoutOpenSteps(partial), ...STOPPED }))
   const gradeFirst = async (delivery: Delivery) => {
     options.bounds.signal?.throwIfAborted()
-    const known = options.again ? [] : (store?.read(delivery.student.id)?.labs ?? [])
+    const { again } = options
+    const stored = store?.read(delivery.student.id)?.labs ?? []
+    const known = onlySteps(stored, ({ step }) => !(typeof again === 'function' ? again(delivery, step) : again))
     return gradeDelivery(delivery, options, limit, known, keep)
   }
 

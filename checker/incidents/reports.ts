@@ -5,7 +5,7 @@ import { alignColumns } from '#course/terminal/layout.ts'
 import { writeWhole } from '../grade/store.ts'
 import type { Roster } from '../intake/roster.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
-import { type Answering, howToAnswer, withAnswers } from '../report/answers.ts'
+import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from '../report/answers.ts'
 import type { ClassRow } from '../report/class-page.ts'
 import { plainLine, plainText } from '../report/plain-text.ts'
 import { sandboxNote } from '../report/sandbox-note.ts'
@@ -37,14 +37,19 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
   ])
   const notes = lines.flatMap(({ id, notes }) => notes.map((note) => `  ${id}: ${note}`))
   const sandbox = sandboxNote(rows.flatMap(({ grade }) => grade.labs))
-  const answers = rows
-    .flatMap(({ grade, final }) => withAnswers(grade.id, final, answering))
-    .flatMap(({ lines }) => lines.flatMap(({ label, line }) => [`  ${label}`, `    ${plainText(line)}`]))
+  const questions = [
+    ...questionsAboutClass(rows.map(({ final }) => final)),
+    ...rows.flatMap(({ grade, final }) => withAnswers(grade.id, final, answering)),
+  ]
+  const answers = questions.flatMap(({ lines }) =>
+    lines.flatMap(({ label, line }) => [`  ${label}`, `    ${plainText(line)}`]),
+  )
   return [
     table,
     ...(notes.length > 0 ? ['', 'Who needs a look', ...notes] : []),
     ...(answers.length > 0 ? ['', howToAnswer(answering), ...answers] : []),
     '',
+    ...(answering.basis ?? []).map(plainLine),
     ...sandbox,
   ].join('\n')
 }

@@ -7,7 +7,7 @@
 import { basename } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from '../shared/submission.ts'
-import { copyNumber } from './copy-names.ts'
+import { ARCHIVE, copyNumber, withoutExtension } from './copy-names.ts'
 import { asOriginal, findNamesakes, withOwnIds } from './download-names.ts'
 import { findSubmissions, type Search } from './find-submissions.ts'
 import type { FoundSubmission, Upload } from './found-submission.ts'
@@ -35,6 +35,9 @@ export interface Delivery
     NotedPasses {
   readonly student: Student
   readonly lessonHistory?: LessonHistory
+  /** All uploads that were combined, and the names of those whose files are judged. */
+  readonly uploads?: readonly Upload[]
+  readonly judged?: readonly string[]
   /** Other submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
@@ -151,6 +154,8 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
     student,
     source,
     work: first.work && work,
+    uploads: combined,
+    judged: [...new Set([...used].map(nameOfUpload))],
     replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
@@ -158,6 +163,13 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
     ...findNotedPasses(work, uploaded, labs),
     ...mergeSubmittedRecords(combined.flatMap(({ record }) => record ?? [])),
   }
+}
+
+/** The student's archive, if there is one. Other paths are the instructor's, and say nothing to the student. */
+function nameOfUpload({ source, owner }: Upload): string {
+  const parts = source.split(/[\\/]/)
+  const start = parts.findLastIndex((part) => part === owner.entry || withoutExtension(part) === owner.name)
+  return parts.slice(start).find((part) => ARCHIVE.test(part)) ?? parts.at(start)!
 }
 
 /** True for an upload that changes no judged code of what was handed in earlier. It does not make the work late. */

@@ -1,24 +1,39 @@
 /** The questions to the instructor, with lines to paste: the two answers, and the command that repeats the run. */
+import { counted } from '#kit/counted.ts'
 import type { FinalGrade, StepInDoubt } from '../grade/final-grade.ts'
-import { answerAbout, type LineToPaste, pointsField, type Question } from '../grade/pasted-answers.ts'
+import { answerAbout, pointsField } from '../grade/pasted-answers.ts'
 import { visibleIdOf } from '../judge/hidden-tests.ts'
+import type { LineToPaste, Question } from '../shared/decisions.ts'
 import { isIncident } from '../shared/incident-steps.ts'
 
 /** What only the command line knows. */
 export interface Answering {
   /** The file of decisions that the same command would read, if there is one. */
   readonly file?: string | undefined
+  /** What the grades are based on: the submissions, steps, decisions and deadline, with a line for each. */
+  readonly basis?: readonly string[]
   /** True if this run only repeats a graded one. */
   readonly isRepeat?: boolean
   readonly repeatCommand?: (student: string, step: string, seed: number) => string | undefined
 }
 
-/** If a step and its hidden tests raise several questions, the lines follow the last one. */
-export function withAnswers(student: string, { asked, inDoubt }: FinalGrade, answering: Answering): Question[] {
+/** Each question that concerns the whole class, once. */
+export function questionsAboutClass(finals: readonly FinalGrade[]): Question[] {
+  const all = finals.flatMap(({ asked }) => asked.filter(({ isAboutClass }) => isAboutClass))
+  return [...new Map(all.map((question) => [question.text, question])).values()].map((question) => {
+    const count = all.filter(({ text }) => text === question.text).length
+    return { ...question, text: `${question.text}. This holds back ${counted(count, 'grade')}` }
+  })
+}
+
+/** The questions about one student. If a step and its hidden tests raise several, the lines follow the last one. */
+export function withAnswers(student: string, final: FinalGrade, answering: Answering): Question[] {
+  const { inDoubt, upload } = final
+  const asked = final.asked.filter(({ isAboutClass }) => !isAboutClass)
   const subjects = asked.map(({ text }) => visibleIdOf(text.split(/[: ]/, 1)[0]!))
   return asked.map((question, at) => {
     const rows = inDoubt.filter(({ step }) => subjects.lastIndexOf(visibleIdOf(step)) === at)
-    return rows.length > 0 ? { ...question, lines: linesFor(student, rows, answering) } : question
+    return rows.length > 0 ? { ...question, lines: linesFor(student, upload, rows, answering) } : question
   })
 }
 
@@ -30,9 +45,14 @@ export function howToAnswer({ file, isRepeat }: Answering): string {
 }
 
 /** @param rows those of one step */
-function linesFor(student: string, rows: readonly StepInDoubt[], answering: Answering): LineToPaste[] {
+function linesFor(
+  student: string,
+  upload: string | undefined,
+  rows: readonly StepInDoubt[],
+  answering: Answering,
+): LineToPaste[] {
   const answer = (label: string, pointsOf: (row: StepInDoubt) => number) =>
-    answerAbout(student, label, pointsField(rows.map((row) => [row.step, pointsOf(row)])))
+    answerAbout(student, label, pointsField(rows.map((row) => [row.step, pointsOf(row)])), upload)
   const { step, seed, hasPassed } = rows[0]!
   const command = seed === undefined || isIncident(step) ? undefined : answering.repeatCommand?.(student, step, seed)
   return [

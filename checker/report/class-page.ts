@@ -5,10 +5,10 @@ import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
-import type { Question } from '../grade/pasted-answers.ts'
 import { fileNameOf } from '../grade/store.ts'
+import type { Question } from '../shared/decisions.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
-import { type Answering, howToAnswer, withAnswers } from './answers.ts'
+import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from './answers.ts'
 import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
@@ -44,9 +44,12 @@ export function classPage(
   lessons: ClassLessons = { chapters: [], records: [] },
   answering: Answering = {},
 ): string {
-  const questions = rows.flatMap(({ grade, final }) =>
-    withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
-  )
+  const questions = [
+    ...questionsAboutClass(rows.map(({ final }) => final)).map((question) => ['The class', questionCell(question)]),
+    ...rows.flatMap(({ grade, final }) =>
+      withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
+    ),
+  ]
   const advice = `<p>${escapeMarkup(howToAnswer(answering))}</p>`
   const look = rows.flatMap((row) => reasonsToLook(row).map((reason) => [link(row.grade), escapeMarkup(reason)]))
   const stuck = hardestSteps(rows).map(({ step, wrong, reached, tests }) => [
@@ -70,6 +73,7 @@ export function classPage(
   const progress = progressSection(rows)
   const parts = [
     `<p>${[counted(rows.length, 'student'), ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
+    answering.basis ? `<p>${answering.basis.map(escapeMarkup).join('<br>')}</p>` : '',
     questions.length > 0 ? section('Questions to you', questions, '') + advice : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
@@ -88,11 +92,11 @@ export function classPage(
   return pageOf('The class', parts.join('\n'))
 }
 
-function questionCell({ text, lines }: Question): string {
+function questionCell({ text, lines, details = [] }: Question): string {
   const blocks = lines.map(
     ({ label, line }) => `<div><small>${label}</small><pre class="paste">${escapeMarkup(line)}</pre></div>`,
   )
-  return escapeMarkup(text) + blocks.join('')
+  return [text, ...details].map(escapeMarkup).join('<br>') + blocks.join('')
 }
 
 /** Problems for the instructor to check before the points are published. */

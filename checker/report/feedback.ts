@@ -22,6 +22,8 @@ import type { SubmissionGrade } from '../shared/results.ts'
 import { plainLine } from './plain-text.ts'
 import { studentPage, studentText } from './student-page.ts'
 
+export const FEEDBACK_ZIPS = { moodle: 'feedback-moodle.zip', canvas: 'feedback-canvas.zip' } as const
+
 const REPORT = 'report.html'
 const MOODLE = /^(.+?)(_\d+_assignsubmission_[a-z]+)/
 const CANVAS = /_\d+_\d+_[^/]+$/
@@ -89,11 +91,11 @@ async function feedbackFile({ entry = '' }: SubmissionGrade, { page, text }: Rep
   const [, name, rest] = MOODLE.exec(entry) ?? []
   if (name) {
     const path = `${name.replaceAll('_', ' ')}${rest}_${REPORT}`
-    return { zip: 'feedback-moodle.zip', entry: { path, content: page } }
+    return { zip: FEEDBACK_ZIPS.moodle, entry: { path, content: page } }
   }
   if (!CANVAS.test(entry)) return undefined
   const content = await asNamed(entry, page, text)
-  return { zip: 'feedback-canvas.zip', entry: { path: entry, content } }
+  return { zip: FEEDBACK_ZIPS.canvas, entry: { path: entry, content } }
 }
 
 async function asNamed(name: string, page: Buffer, text: Buffer): Promise<Buffer> {

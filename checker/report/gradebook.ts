@@ -125,16 +125,21 @@ export function fillGradebook(
   return { text, title, isNew, withoutPoints, withoutRow, aboveMaximum, excused, changed }
 }
 
-/** Throws if the export has no such column. */
-export function columnToFill(file: string, column: string | undefined): FilledColumn {
+/**
+ * Throws if the export has no such column. Undefined if the column cannot be that of another assignment: in Moodle's
+ * worksheet, or if it is an empty one in the instructor's own table.
+ */
+export function columnToFill(file: string, column: string | undefined): FilledColumn | undefined {
   const table = readTable(file)
   const { index, title, isNew } = explainedBy(file, () => targetIn(table, column))
+  const { platform } = columnsOf(table)
+  const hasPoints = table.rows.some((cells) => !isPointsPossible(cells) && numberIn(cells[index] ?? '') !== undefined)
+  if (platform === 'Moodle' || (!platform && !hasPoints && column !== undefined)) return undefined
   return {
     name: title.replace(/ \(\d+\)$| \[.*/, ''),
     isNew,
-    // Moodle's worksheet belongs to one assignment.
-    isDefault: column === undefined && columnsOf(table).platform !== 'Moodle',
-    hasPoints: table.rows.some((cells) => !isPointsPossible(cells) && numberIn(cells[index] ?? '') !== undefined),
+    isDefault: column === undefined,
+    hasPoints,
   }
 }
 

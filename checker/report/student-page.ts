@@ -39,13 +39,14 @@ export function studentPage(grade: SubmissionGrade, final: FinalGrade): string {
 }
 
 function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
-  const { status, reason, group, labs, replaced = [] } = grade
+  const { status, reason, group, labs, judged, submitted, replaced = [] } = grade
   const untold = totalOf(final.steps.filter(({ step }) => final.hidden === 'nothing' && isHidden(step)))
   return [
     final.isExcused ? 'Excused: there is no grade' : describePoints(final),
     ...(final.questions.length > 0 ? [PROVISIONAL] : []),
     ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
+    ...(judged ? [plainLine(`Upload: ${judged.join(', ')}${submitted ? `, handed in ${submitted}` : ''}`)] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
     ...[...final.notes, ...describeLostPoints(grade, final, true)].map(plainLine),
     ...(replaced.length === 1 ? ['1 other submission does not count'] : []),

@@ -7,11 +7,10 @@ import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-g
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
-import type { Question } from '../grade/pasted-answers.ts'
 import { createNamer } from '../intake/roster.ts'
-import type { Decisions } from '../shared/decisions.ts'
+import type { Decisions, Question } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
-import { type Answering, howToAnswer, withAnswers } from './answers.ts'
+import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from './answers.ts'
 import { plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
 
@@ -74,17 +73,22 @@ export function tableOf(
     for (const source of grade.replaced ?? []) lines.push(`    does not count: ${plainLine(source)}`)
     lines.push('')
   }
+  for (const question of questionsAboutClass(rows.map(({ final }) => final))) {
+    lines.push(`  ${paint.strong('The class')}`, ...questionLines(question, paint), '')
+  }
   if (rows.some(({ final }) => final.questions.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')
-  const notes = sandboxNote(grades.flatMap(({ labs }) => labs)).map((note) => `  ${note}`)
+  const basis = (answering.basis ?? []).map(plainLine)
+  const notes = [...basis, ...sandboxNote(grades.flatMap(({ labs }) => labs))].map((note) => `  ${note}`)
   const version = paint.quiet(`Brain & Muscle ${versionNumber()}`)
   return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, `  ${version}`, ''].join('\n')
 }
 
 /** Nothing is cut or wrapped, so that each line can be pasted. */
-function questionLines({ text, lines }: Question, paint: Paint): string[] {
+function questionLines({ text, lines, details = [] }: Question, paint: Paint): string[] {
   const whole = (each: string) => plainText(each).replace(/[\n\t]/g, ' ')
   return [
     `    ${paint.bad('?')} ${whole(text)}`,
+    ...details.map((detail) => `      ${whole(detail)}`),
     ...lines.flatMap(({ label, line }) => [`      ${paint.quiet(label)}`, `        ${whole(line)}`]),
   ]
 }

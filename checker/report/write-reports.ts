@@ -5,6 +5,7 @@
  * that the folder knows.
  */
 
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { finalGrade } from '../grade/final-grade.ts'
 import { isInChapter } from '../grade/lesson-progress.ts'
@@ -20,6 +21,7 @@ import { type ClassRow, classPage } from './class-page.ts'
 import type { CopiedPair } from './copies/find-copies.ts'
 import { groupCopies } from './copies/group-copies.ts'
 import { copiesPage } from './copies-page.ts'
+import { FEEDBACK_ZIPS } from './feedback.ts'
 import { jsonOf, junitOf } from './formats.ts'
 import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
 import type { ClassLessons } from './lessons-section.ts'
@@ -38,6 +40,10 @@ export interface ReportOptions {
   readonly roster?: Roster | undefined
   /** Students who have handed in, but whose work was left out of the run. */
   readonly unjudged?: readonly Student[]
+  /** The ids of the students who had a grade for these steps, and whose upload is missing now. */
+  readonly vanished?: readonly string[]
+  /** True if the reports in the folder are those of other steps. */
+  readonly replacesOthers?: boolean
   /** Sentences about the run for the class page. */
   readonly remarks?: readonly string[]
 }
@@ -65,6 +71,13 @@ export function writeReports(
   const all = grades.map((grade) => kept.get(grade.id) ?? grade)
   for (const { id } of grades) kept.delete(id)
   all.push(...kept.values())
+  // Nobody must get an old report by mistake.
+  const reportsOf = (id: string) => [`${fileNameOf(id)}.html`, `${fileNameOf(id)}.txt`]
+  const current = new Set(grades.flatMap(({ id }) => reportsOf(id)).map((name) => name.toLowerCase()))
+  const old = options.replacesOthers ? [...kept.keys()].flatMap(reportsOf) : []
+  for (const name of [...Object.values(FEEDBACK_ZIPS), ...old]) {
+    if (!current.has(name.toLowerCase())) rmSync(join(folder, name), { force: true })
+  }
 
   const filled = gradebook ? fillGradebook(gradebook, rows, column, roster) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
@@ -84,12 +97,12 @@ export function writeReports(
 
 /** @param earlier the grades in the folder that are not from this run */
 function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrade[], options: ReportOptions): string[] {
-  const { decisions = {}, roster = [], unjudged = [] } = options
+  const { decisions = {}, roster = [], unjudged = [], vanished = [] } = options
   const students: readonly Student[] = [...rows.map(({ grade }) => grade), ...unjudged]
   const nameOf = createNamer([...students, ...roster])
   const namesOf = (isMeant: (row: ClassRow) => boolean) => rows.filter(isMeant).map(({ grade }) => nameOf(grade))
   const ids = new Set(students.map(({ id }) => id))
-  const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id)
+  const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id) && !vanished.includes(id)
   const hasNoTime = ({ grade: { id, submitted, entry }, grade }: ClassRow) => {
     const own = decisions.students?.[id]
     // Canvas has no times, but marks late submissions.
@@ -101,6 +114,9 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     (decisions.due ?? due ?? decisions.students?.[id]?.late_days) === undefined
   const owned = Object.keys(decisions.owners ?? {})
   const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
+  const missing = (roster.length > 0 ? roster : earlier).filter(
+    ({ id }) => vanished.includes(id) && !leftOut.includes(id),
+  )
   const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
   const unused = [
     ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),
@@ -113,9 +129,13 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     ),
     ...sentence('With 0 points, although files were handed in', namesOf(isZero)),
     ...sentence('In your decisions, but without a submission', unused),
+    ...sentence('Graded before, but held back now, because their upload is missing', missing.map(nameOf)),
     ...sentence('On the roster, but nothing was handed in', roster.filter(isAbsent).map(nameOf)),
     ...sentence('Handed in, but not judged yet', unjudged.map(nameOf)),
-    ...sentence('Only in earlier runs, and not counted here', roster.length > 0 ? [] : earlier.map(nameOf)),
+    ...sentence(
+      'Only in earlier runs, and not counted here',
+      roster.length > 0 ? [] : earlier.filter(isAbsent).map(nameOf),
+    ),
     ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
     ...sentence('No deadline is known, so "late" deducts nothing. Add "due" to your decisions for', namesOf(hasNoDue)),
     ...sentence('Left out by your decisions', leftOut),

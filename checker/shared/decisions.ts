@@ -1,6 +1,24 @@
 /** The instructor's decisions. `grade/read-decisions.ts` reads them from their file. */
 
-/** `overrides.yaml`; docs/grading-reference.md explains each field. */
+/** What an assignment's file is about. Each field stands for an option of the command. */
+export interface Subject {
+  readonly submissions?: readonly string[]
+  readonly roster?: string
+  readonly id_column?: string
+  readonly repositories?: string
+  readonly steps?: readonly string[]
+  readonly star_bonus?: boolean
+  readonly hidden_tests?: string
+  readonly incidents?: readonly string[]
+  readonly own_seeds?: boolean
+  readonly timeout?: string
+  readonly gradebook?: string
+  readonly column?: string
+  readonly feedback?: boolean
+  readonly results?: string
+}
+
+/** The rest of an assignment's file, or `overrides.yaml`. docs/grading-reference.md explains each field. */
 export interface Decisions {
   readonly due?: string
   /** Of times that name none: `Europe/Berlin`. */
@@ -21,25 +39,54 @@ export interface Decisions {
   readonly groups?: readonly (readonly string[])[] | undefined
   /** Steps that belong to this assignment, although earlier runs applied these decisions only to others. */
   readonly also_for?: readonly string[]
+  /** Changes of grades that the instructor has seen: see `grade/falling-grades.ts`. */
+  readonly accept?: readonly string[]
+  /** Not in the file: the questions about such changes, by student. */
+  readonly held?: ReadonlyMap<string, readonly Question[]>
   /** Not in the file: those of its decisions that belong to another assignment. */
   readonly reused?: readonly ReusedDecision[]
   /** The results of hidden tests that students see. Default: `count`. */
   readonly hidden?: Telling
 }
 
-export interface StudentDecisions {
+/** The decisions that are about one upload: see `grade/bind-answers.ts`. */
+export interface Answers {
+  /** Instead of what the tests gave, by step. */
+  readonly points?: Readonly<Record<string, number>>
+  /** Instead of those counted from the times. */
+  readonly late_days?: number
+  /** The instructor has looked at points that were in doubt, and they stand. */
+  readonly confirmed?: boolean
+}
+
+export interface StudentDecisions extends Answers {
   readonly extra?: number
   /** The mark of the oral exam. */
   readonly oral?: number
   readonly excused?: readonly string[]
-  /** Instead of what the tests gave, by step. */
-  readonly points?: Readonly<Record<string, number>>
   readonly submitted?: string
-  /** Instead of those counted from the times. */
-  readonly late_days?: number
   readonly note?: string
-  /** The instructor has looked at points that were in doubt, and they stand. */
-  readonly confirmed?: boolean
+  /** The answers that name an upload, by that name. */
+  readonly uploads?: Readonly<Record<string, Answers>>
+  /** Not in the file: the name of today's upload, the steps that are confirmed for it, and the answers about others. */
+  readonly upload?: string
+  readonly confirmedSteps?: readonly string[]
+  readonly outdated?: Answers
+}
+
+export interface LineToPaste {
+  readonly label: string
+  readonly line: string
+}
+
+/** A question to the instructor. `report/answers.ts` adds the answers to a question about one step. */
+export interface Question {
+  readonly text: string
+  readonly lines: readonly LineToPaste[]
+  /** True if it is asked once, for all students whose grades it holds back. */
+  readonly isAboutClass?: boolean
+  /** What such a question means for each of them. */
+  readonly details?: readonly string[]
 }
 
 export interface ReusedDecision {

@@ -105,6 +105,8 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'>, NotedPasses {
   readonly points: number
   readonly maxPoints: number
   readonly labs: readonly KeptLab[]
+  /** The names of the uploads whose files were judged. */
+  readonly judged?: readonly string[]
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced?: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]

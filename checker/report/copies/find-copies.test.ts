@@ -24,42 +24,45 @@ const renamed = [...solved].map(([path, text]) => {
   const other = text.replace(/\b(pod|node|nodes|pods|name|reasons|key)\b/g, 'my_$1').replace(/\/\*\*[\s\S]*?\*\//g, '')
   return [path, other.replaceAll('\n', '\n\n')] as const
 })
-const pairs = (...authors: Author[]) => findCopies(root, [lab], authors).map(({ names }) => names.join(' and '))
+const pairs = async (...authors: Author[]) =>
+  (await findCopies(root, [lab], authors)).map(({ names }) => names.join(' and '))
 
 describe('code that is alike', () => {
-  it('is found under other names and in another format', () => {
-    const copies = findCopies(root, [lab], [author('ann', new Map(renamed))]).filter((pair) => !pair.isCheckpoint)
+  it('is found under other names and in another format', async () => {
+    const copies = (await findCopies(root, [lab], [author('ann', new Map(renamed))])).filter(
+      (pair) => !pair.isCheckpoint,
+    )
     expect(copies.map(({ names }) => names)).toEqual([['ann', SOLUTION]])
     const [first] = copies
     expect(first?.share).toBeGreaterThan(0.9)
     expect(first?.functions[0]?.[0]).toContain('my_')
   })
 
-  it('is found after it moved to other places and files', () => {
+  it('is found after it moved to other places and files', async () => {
     const parts = renamed.flatMap(([, text]) => text.replace(/^import [^']*'[^']*'$/gm, '').split(/\n(?=export )/))
     const halves = [parts.filter((_, at) => at % 2 === 0), parts.filter((_, at) => at % 2 === 1)]
     const moved = new Map(halves.map((half, at) => [`part-${at}.ts`, half.reverse().join('\n')]))
-    const [first] = findCopies(root, [lab], [author('ann', moved)])
+    const [first] = await findCopies(root, [lab], [author('ann', moved)])
     expect(first?.share).toBeGreaterThan(0.9)
   })
 
-  it('is found between students', () => {
+  it('is found between students', async () => {
     const own = new Map([['own.ts', OWN]])
-    expect(pairs(author('ann', own), author('bob', new Map([['x.ts', OWN.replaceAll('total', 'sum')]])))).toEqual([
-      'ann and bob',
-    ])
+    expect(await pairs(author('ann', own), author('bob', new Map([['x.ts', OWN.replaceAll('total', 'sum')]])))).toEqual(
+      ['ann and bob'],
+    )
   })
 
-  it('is one finding if most of a class shares it', () => {
+  it('is one finding if most of a class shares it', async () => {
     const authors = [...'abcdefghij'].map((name, at) => author(name, at < 8 ? new Map([['own.ts', OWN]]) : stubs))
-    const copies = findCopies(root, [lab], authors)
+    const copies = await findCopies(root, [lab], authors)
     expect(copies.map(({ names, isCommon }) => isCommon && names[0])).toEqual([...'abcdefgh'])
     expect(copiesPage([], [], copies)).toMatch(/Lab 3: most of the class shares the same code.*a · b/s)
   })
 
-  it('is one group for seven equal submissions', () => {
+  it('is one group for seven equal submissions', async () => {
     const names = [...'abcdefg']
-    const copies = findCopies(
+    const copies = await findCopies(
       root,
       [lab],
       names.map((name) => author(name, new Map([['own.ts', OWN]]))),
@@ -68,8 +71,14 @@ describe('code that is alike', () => {
     expect(groupCopies(copies).map((group) => [group.names.toSorted(), group.pairs.length])).toEqual([[names, 6]])
   })
 
-  it('is not what was given', () => {
-    expect(pairs(author('ann', stubs), author('bob', stubs))).toEqual([])
+  it('is no longer searched for after Ctrl-C', async () => {
+    const interrupt = new AbortController()
+    setImmediate(() => interrupt.abort())
+    await expect(findCopies(root, [lab], [author('ann', solved)], interrupt.signal)).rejects.toThrow('aborted')
+  })
+
+  it('is not what was given', async () => {
+    expect(await pairs(author('ann', stubs), author('bob', stubs))).toEqual([])
   })
 })
 
@@ -77,23 +86,25 @@ describe('the file of a chapter', () => {
   const checkpoints = readCheckpoints(root, readChapters(root).find(({ id }) => id === 'scheduler')!)
   const withFile = (name: string, text: string) => author(name, new Map([['small-scheduler.ts', text]]))
 
-  it('is marked if it is like a checkpoint, and pairs no students who took the same one', () => {
+  it('is marked if it is like a checkpoint, and pairs no students who took the same one', async () => {
     const renamed = checkpoints[10]!.replaceAll(/\bnode\b/g, 'machine')
     const authors = [withFile('ann', checkpoints[10]!), withFile('bob', renamed), withFile('cid', checkpoints.at(-1)!)]
-    expect(findCopies(root, [lab], authors).map(({ names, isCheckpoint }) => [...names, isCheckpoint])).toEqual([
-      ['ann', 'checkpoint 10 of "scheduler"', true],
-      ['bob', 'checkpoint 10 of "scheduler"', true],
-      ['cid', 'the last checkpoint of "scheduler", which is its solution', true],
-    ])
+    expect((await findCopies(root, [lab], authors)).map(({ names, isCheckpoint }) => [...names, isCheckpoint])).toEqual(
+      [
+        ['ann', 'checkpoint 10 of "scheduler"', true],
+        ['bob', 'checkpoint 10 of "scheduler"', true],
+        ['cid', 'the last checkpoint of "scheduler", which is its solution', true],
+      ],
+    )
   })
 
-  it('is like nothing while it is the start file', () => {
-    expect(pairs(withFile('ann', checkpoints[0]!), withFile('bob', checkpoints[0]!))).toEqual([])
+  it('is like nothing while it is the start file', async () => {
+    expect(await pairs(withFile('ann', checkpoints[0]!), withFile('bob', checkpoints[0]!))).toEqual([])
   })
 
-  it('still pairs students who share code of their own', () => {
+  it('still pairs students who share code of their own', async () => {
     const text = `${checkpoints[10]}\n${OWN}`
-    expect(pairs(withFile('ann', text), withFile('bob', text))).toContain('ann and bob')
+    expect(await pairs(withFile('ann', text), withFile('bob', text))).toContain('ann and bob')
   })
 })
 

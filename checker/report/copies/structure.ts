@@ -4,15 +4,19 @@
  * Each function becomes the list of its syntax nodes, and that list the set of all its runs of RUN_LENGTH nodes. Two texts that share
  * many runs were built alike. The idea is that of MOSS (Schleimer, Wilkerson, Aiken: Winnowing, 2003), on syntax instead of letters.
  */
+import { hash } from 'node:crypto'
 import { parseSync } from 'oxc-parser'
 
 export interface FunctionShape {
   readonly text: string
-  readonly runs: ReadonlySet<string>
+  /** A hash of each run, without repeats. The runs of a large class would not fit into memory as strings. */
+  readonly runs: readonly number[]
 }
 
 /** A run is about one or two statements long. Shorter runs would also match in unrelated code. */
 const RUN_LENGTH = 16
+/** 52 bits, which a number holds exactly. */
+const HASH_DIGITS = 13
 
 interface Node {
   readonly type: string
@@ -34,10 +38,13 @@ export function shapesOf(source: string): FunctionShape[] {
   return shapes
 }
 
-function runsOf(words: readonly string[]): Set<string> {
-  const runs = new Set<string>()
-  for (let at = 0; at + RUN_LENGTH <= words.length; at++) runs.add(words.slice(at, at + RUN_LENGTH).join(' '))
-  return runs
+function runsOf(words: readonly string[]): number[] {
+  const runs = new Set<number>()
+  for (let at = 0; at + RUN_LENGTH <= words.length; at++) {
+    const run = words.slice(at, at + RUN_LENGTH).join(' ')
+    runs.add(Number.parseInt(hash('sha1', run).slice(0, HASH_DIGITS), 16))
+  }
+  return [...runs]
 }
 
 /** Variants that differ only in style give the same word, or none. */

@@ -125,7 +125,7 @@ it('Canvas', async () => {
     'leeann_4_23_labs.zip': work(WRONG, '6.1'),
   })
   expect(await week(2, second, '6.1')).toEqual(['', '', 'EX', '0'])
-  expect(printed).toContain('late_days in overrides.yaml was written for 3.1, 3.2, 3.3')
+  expect(printed).toContain('You gave late_days: 2 for another upload. This upload counts as on time')
   expect(printed).toContain('nothing was handed in: Lee, Ann (1)')
   expect(await week(2, second, '6.1', '--overrides', put('2.yaml', LATE))).toEqual(['', '100', 'EX', '0'])
   expect(result('grades.csv')).not.toContain('3.1')
@@ -171,7 +171,7 @@ it('Moodle', async () => {
   const excused = 'students: { 13: { excused: ["3.4"] } }\n'
   put('results/overrides.yaml', `${LATE}${excused}due: 2026-12-01T22:59Z`)
   expect(await week(first, worksheet(1, times), '3.4')).toEqual(['', '', '', ''])
-  expect(printed).toMatch(/depends on the time zone[\s\S]*cannot be read as a time/)
+  expect(printed).toMatch(/cannot be read as a time[\s\S]*depends on the time zone. This holds back 2 grades/)
   for (const due of ['2026-12-01T22:59Z\ntime_zone: Europe/Berlin', '2026-12-01T23:59+01:00', '2026-12-01']) {
     put('results/overrides.yaml', `${LATE}${excused}due: ${due}`)
     expect(await week(first, worksheet(1, times), '3.4'), due).toEqual(['100', '90', '', ''])
@@ -287,7 +287,9 @@ it('Blackboard', async () => {
   const second = { 'ann 08-10': 'Rar!', 'bob 08-10': wrong, 'ida 08-10': wrong }
   expect(await week(2, '3.4', second, '', '--only', 'ann')).toEqual(['', '', 'Exempt'])
   expect(printed).toMatch(/those of an earlier submission[\s\S]*not judged yet: Bob Ray; Ida Krug/)
-  expect(await week(2, '3.4', second, 'students: { ann: { confirmed: true } }')).toEqual(['50', '0', 'Exempt'])
+  // These steps had a deadline in another file.
+  const answers = `${answerUnder('To accept the change')}${answerUnder('To keep these points')}`
+  expect(await week(2, '3.4', second, answers)).toEqual(['50', '0', 'Exempt'])
   expect(await week(2, '3.4', second, '', '--only', 'ida')).toEqual(['', '0', 'Exempt'])
 
   const third = { 'Red 15-10': work(RIGHT, '6.1'), 'ida 15-10': work(RIGHT, '6.2') }

@@ -1,5 +1,9 @@
 /**
- * `npm run checker -- SUBMISSIONS… [options]`: grades submissions.
+ * `npm run checker -- week-1.yaml`, or `npm run checker -- SUBMISSIONS… [options]`: grades submissions.
+ *
+ * An assignment's file names the submissions, the steps and the roster, and has your decisions. A first run with
+ * options and `--out` prints such a file. With a file, `--step`, `--only` and `--again` choose what is judged again,
+ * and the grades still cover the whole assignment.
  *
  * A submission is a checkout, its `labs` folder, a zip or tar.gz of these, or a whole download from a course platform.
  *
@@ -69,6 +73,8 @@ import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import type { GradingCluster } from '../../../checker/cluster/grade-on-cluster.ts'
+import { bindAnswers } from '../../../checker/grade/bind-answers.ts'
+import { readHistory, writeHistory } from '../../../checker/grade/history.ts'
 import { limitTo } from '../../../checker/grade/merge.ts'
 import { stepsWithPartCredit } from '../../../checker/grade/partial-credit.ts'
 import { gradeAll, type RunOptions } from '../../../checker/grade/run.ts'
@@ -78,8 +84,9 @@ import { tryHiddenTests } from '../../../checker/grade/try-hidden-tests.ts'
 import type { Grader } from '../../../checker/incidents/grade-hand-in.ts'
 import { setAsideDeepFiles } from '../../../checker/intake/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../../../checker/intake/deliveries.ts'
+import { fingerprintOf } from '../../../checker/intake/fingerprint.ts'
 import { withLessonHistory } from '../../../checker/intake/lesson-history.ts'
-import { hashOfHidden } from '../../../checker/judge/hidden-tests.ts'
+import { hashOfHidden, visibleIdOf } from '../../../checker/judge/hidden-tests.ts'
 import { judgeSubmission } from '../../../checker/judge/judge-submission.ts'
 import { strongestIsolation, whyNoSandbox } from '../../../checker/judge/sandbox/choose-isolation.ts'
 import { type Isolation, podIsolation, processIsolation } from '../../../checker/judge/sandbox/isolate.ts'
@@ -87,7 +94,7 @@ import { FORMATS, FORMATS_OF_ONE } from '../../../checker/report/formats.ts'
 import { plainLine, plainText } from '../../../checker/report/plain-text.ts'
 import { readFlags } from './checker/flags.ts'
 import { readTask } from './checker/task.ts'
-import { rowsOf, writeResults } from './checker/write-results.ts'
+import { gradesOf, rowsOf, writeResults } from './checker/write-results.ts'
 
 const OUTPUT_BYTES = 16 * 1024 * 1024
 /** Shorter than for a learner, who may use a debugger. No honest test is silent for so long. */
@@ -101,25 +108,25 @@ export async function main(
   args: string[],
   { grader, ...standIns }: Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader } = {},
 ): Promise<number> {
-  const { values, positionals } = readFlags(args)
-  const task = await readTask(values, positionals, grader)
-  const { incidents, catalog, labs, hidden, seconds, workers, seed, answering, roster, decisions } = task
+  const values = readFlags(args)
+  const task = await readTask(values, grader)
+  const { incidents, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
+  const out = values.out && resolve(values.out)
 
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
   // npm passes Ctrl-C on, so it comes twice.
   process.on('SIGINT', stop).on('SIGTERM', stop)
-  const store = values.out ? openStore(resolve(values.out)) : undefined
+  const store = out ? openStore(out) : undefined
   const progressLine = createProgressLine(process.stderr)
   let cluster: GradingCluster | undefined
   const scratch = mkdtempSync(join(tmpdir(), 'brain-and-muscle-submissions-'))
   try {
-    const paths = positionals.map((path) => resolve(path))
-    const { owners, groups, students } = decisions
-    const steps = incidents ? undefined : labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+    const paths = values.submissions.map((path) => resolve(path))
+    const { owners, groups, students } = task.decisions
     const search = {
       labs: catalog,
-      steps,
+      steps: incidents ? undefined : steps,
       wantsHandIns: incidents !== undefined,
       scratch,
       assignment: values.assignment,
@@ -131,6 +138,19 @@ export async function main(
       ? incidents.choose(received, roster)
       : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
     const chosen = chooseStudents(all, values.only)
+    // An assignment's file always gets all its grades.
+    const isWhole = values.inFile.includes('submissions') && seed === undefined
+    const isChosen = (delivery: Delivery, row: string) =>
+      chosen.includes(delivery) && (narrowed?.includes(visibleIdOf(row)) ?? true)
+    const judgesAgain = values.again || narrowed !== undefined || (isWhole && values.only.length > 0)
+
+    const history = readHistory(out)
+    const uploads = new Map(all.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
+    const binding = { history, uploads, appliedTo: task.reuse?.appliedTo }
+    // A repeated run does not know the whole assignment, so its answers name no upload.
+    const decisions = seed === undefined ? bindAnswers(task.decisions, all, binding) : task.decisions
+    // Judging replaces the results that a new history has inherited.
+    if (out && history.runs === 0 && history.inherited.size > 0) writeHistory(out, history)
     const progress = (message: string) => {
       progressLine.clear()
       console.error(plainText(message).replaceAll('\n', ' '))
@@ -138,15 +158,15 @@ export async function main(
     }
     if (values['on-cluster']) {
       const { openClusterFor } = await import('../../../checker/cluster/open-cluster.ts')
-      const { kubeconfig, image, namespace, 'node-selector': nodeSelector, out } = values
+      const { kubeconfig, image, namespace, 'node-selector': nodeSelector } = values
       cluster = await openClusterFor({
         kubeconfig,
         image,
         namespace,
         nodeSelector,
-        out,
+        out: values.out,
         workers,
-        submissions: chosen.length,
+        submissions: (isWhole ? all : chosen).length,
         signal: interrupt.signal,
         progress,
       }).catch((error: Error) => {
@@ -159,6 +179,8 @@ export async function main(
         ? processIsolation
         : await isolationFor(all.length === 1 && !incidents)
     progressLine.show('judging …')
+    const kit = standIns.kit ?? hashKit(root)
+    const hiddenTests = hidden ? hashOfHidden(hidden) : ''
     const run: RunOptions = {
       ...(cluster && { judgeSubmission: cluster.judgeSubmission, labsAtOnce: workers }),
       root,
@@ -171,38 +193,40 @@ export async function main(
         seed,
         signal: interrupt.signal,
       },
-      kit: standIns.kit ?? `${hashKit(root)}${hidden ? hashOfHidden(hidden) : ''}`,
       hidden,
       store,
-      again: values.again,
+      again: judgesAgain && isChosen,
       decisions,
       partial: stepsWithPartCredit(root, labs, decisions),
       progress,
       ...incidents?.judging,
       ...standIns,
+      kit: kit + hiddenTests,
     }
     const trial: RunOptions = {
       ...run,
-      store: values.out ? openStore(resolve(values.out, TRIAL_FOLDER)) : undefined,
+      again: values.again,
+      store: out ? openStore(join(out, TRIAL_FOLDER)) : undefined,
       // A cluster has one pod for each student, and our solution needs no sandbox.
       ...(cluster && { judgeSubmission, isolation: processIsolation }),
     }
     const aboutHiddenTests = hidden ? await tryHiddenTests(hidden, trial) : []
-    const grades = (await gradeAll(chosen, run)).map((grade) => limitTo(grade, labs))
+    const judged = (await gradeAll(isWhole ? all : chosen, run)).map((grade) => limitTo(grade, labs))
     progressLine.clear()
     const remarks = [...aboutHiddenTests, ...warnAboutStars(labs, decisions)]
-    const results = { run, all, chosen, grades, remarks }
-    const written = values.out ? await writeResults(resolve(values.out), values, task, results) : []
+    const results = { run, all, chosen, grades: judged, remarks, history, graded: { kit, hiddenTests, uploads } }
+    const written = out ? await writeResults(out, values, task, results) : { sentences: [], decisions }
+    const grades = gradesOf(chosen, judged)
     progressLine.clear()
     const text =
       incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades, decisions), answering, values.only.length > 0 ? [] : roster)
-        : FORMATS[values.format]!({ grades, decisions, isolation, answering })
+        ? incidents.table(rowsOf(grades, written.decisions), answering, values.only.length > 0 ? [] : roster)
+        : FORMATS[values.format]!({ grades, decisions: written.decisions, isolation, answering })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
-    for (const sentence of [...remarks, ...written]) console.error(plainText(sentence))
+    for (const sentence of [...remarks, ...written.sentences]) console.error(plainText(sentence))
     // For incidents, an upload without a hand-in has always been a result like any other.
-    return grades.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
+    return judged.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
   } catch (error) {
     progressLine.clear()
     if (!interrupt.signal.aborted) throw error

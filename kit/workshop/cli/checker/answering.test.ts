@@ -6,8 +6,7 @@ import { answeringFor } from './answering.ts'
 import { readFlags } from './flags.ts'
 
 function repeat(student: string, args = ['in.zip'], isWindows = false): string | undefined {
-  const { values, positionals } = readFlags(args)
-  return answeringFor(values, positionals, isWindows).repeatCommand!(student, '3.1h', 7)
+  return answeringFor(readFlags(args), isWindows).repeatCommand!(student, '3.1h', 7)
 }
 
 it('repeats one step with the flags that decide its result, and writes no files', () => {

@@ -4,6 +4,7 @@ import { basename, dirname, extname, join } from 'node:path'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { visibleIdOf } from '../../../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../../../checker/report/answers.ts'
+import type { Decisions } from '../../../../checker/shared/decisions.ts'
 import { isWindowsShell, shellWord } from '../user-shell.mjs'
 import { decisionsFile, type Flags } from './flags.ts'
 
@@ -24,15 +25,18 @@ const REPEATED = [
 const SAFE_ON_WINDOWS = /^[\p{L}\p{M}\p{N} _.,:@'()=~+/\\-]+$/u
 const MAX_LISTED_PATHS = 3
 
-export function answeringFor(values: Flags, paths: readonly string[], isWindows = isWindowsShell()): Answering {
+export function answeringFor(values: Flags, isWindows = isWindowsShell()): Answering {
   const file = decisionsFile(values)
+  const isWhole = values.inFile.includes('submissions')
+  const paths = isWhole ? [file!] : values.submissions
+  const typed = (name: 'roster' | 'gradebook' | (typeof REPEATED)[number]) =>
+    values.inFile.includes(name) ? undefined : values[name]
   const repeated = [
-    ...flag('roster', values.roster ?? values.gradebook),
-    ...flag('overrides', file && existsSync(file) && file),
-    ...REPEATED.flatMap((name) => flag(name, values[name])),
+    ...flag('roster', values.roster ? typed('roster') : typed('gradebook')),
+    ...flag('overrides', !isWhole && file && existsSync(file) && file),
+    ...REPEATED.flatMap((name) => flag(name, typed(name))),
   ]
-  const isPackage = basename(dirname(root)) === 'node_modules'
-  const program = isPackage ? 'brain-and-muscle checker' : `${isWindows ? 'npm.cmd' : 'npm'} run checker --`
+  const program = programName(isWindows)
   return {
     file,
     isRepeat: values.seed !== undefined,
@@ -44,6 +48,25 @@ export function answeringFor(values: Flags, paths: readonly string[], isWindows 
       return [program, ...words.map(windowsWord)].join(' ')
     },
   }
+}
+
+export function programName(isWindows = isWindowsShell()): string {
+  const isPackage = basename(dirname(root)) === 'node_modules'
+  return isPackage ? 'brain-and-muscle checker' : `${isWindows ? 'npm.cmd' : 'npm'} run checker --`
+}
+
+/** A forgotten or outdated option shows in these lines. */
+export function describeBasis(values: Flags, steps: readonly string[], { due, time_zone, late }: Decisions): string[] {
+  const { submissions, hidden } = values
+  const file = decisionsFile(values)
+  const extras = `${values['star-bonus'] ? ', with ★ as a bonus' : ''}${hidden ? `, with the hidden tests in ${hidden}` : ''}`
+  const deadline = due ? `${due}${time_zone ? ` in ${time_zone}` : ''}` : 'none of yours'
+  return [
+    `Submissions: ${submissions.length > MAX_LISTED_PATHS ? pathWords(submissions).join(' ') : submissions.join(', ')}`,
+    `Steps: ${steps.length > 0 ? steps.join(', ') : 'all labs'}${extras}`,
+    `Decisions: ${file && existsSync(file) ? file : 'none'}`,
+    `Deadline: ${deadline}; ${late?.percent_per_day ? `${late.percent_per_day} % less for each late day` : 'no deduction'}`,
+  ]
 }
 
 function flag(name: string, value: string | boolean | undefined): string[] {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { FORMATS } from '../../../../checker/report/formats.ts'
+import { withAssignmentFile } from './assignment-file.ts'
 
 const OPTIONS = {
   format: { type: 'string', default: 'table' },
@@ -34,16 +35,27 @@ const OPTIONS = {
   'own-seeds': { type: 'boolean', default: false },
 } as const
 
-export type Flags = ReturnType<typeof parse>['values']
+export type Flags = ReturnType<typeof parse>['values'] & {
+  readonly submissions: readonly string[]
+  /** The options that come from the assignment's file. */
+  readonly inFile: readonly string[]
+  /** If that file names the steps: those of them that the command line chooses. */
+  readonly narrowed?: readonly string[]
+}
 
-export function readFlags(args: string[]): { values: Flags; positionals: string[] } {
-  const { values, positionals } = parse(args)
-  if (positionals.length === 0) {
-    throw new UsageError('Name the submissions to grade, for example: npm run checker -- ../submissions/*')
+export function readFlags(args: string[]): Flags {
+  const parsed = parse(args)
+  const typed = { ...parsed.values, submissions: parsed.positionals, inFile: [] }
+  const values = withAssignmentFile(typed, decisionsFile(typed))
+  if (values.submissions.length === 0) {
+    throw new UsageError("Name the submissions to grade, or an assignment's file: npm run checker -- week-1.yaml")
   }
   if (!FORMATS[values.format]) throw new UsageError(`--format must be one of ${Object.keys(FORMATS).join(', ')}`)
   if (values.gradebook && !values.out) throw new UsageError('--gradebook needs --out DIR for the filled copy')
-  if (values.column && !values.gradebook) throw new UsageError('--column needs --gradebook FILE')
+  if (values.column && !values.gradebook) {
+    const isInFile = values.inFile.includes('column')
+    throw new UsageError(isInFile ? `${values.overrides}: column needs a gradebook` : '--column needs --gradebook FILE')
+  }
   if (values.feedback && !values.out) throw new UsageError('--feedback needs --out DIR for the zips')
   if (values.seed !== undefined && values.out) {
     throw new UsageError('--seed only repeats a run, and changes no stored results. Leave out --out.')
@@ -55,7 +67,7 @@ export function readFlags(args: string[]): { values: Flags; positionals: string[
   for (const option of ['namespace', 'node-selector'] as const) {
     if (values[option] && !values['on-cluster']) throw new UsageError(`--${option} needs --on-cluster`)
   }
-  return { values, positionals }
+  return values
 }
 
 /** `overrides.yaml` in the folder of results, unless another one is named. */

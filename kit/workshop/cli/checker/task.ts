@@ -1,23 +1,25 @@
 /** What the checker is asked to grade, and by which decisions. Every mistake in it shows before anything is graded. */
 import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { courseSteps, type Lab, readCatalog } from '#course/catalog.ts'
+import { relative, resolve } from 'node:path'
+import { courseSteps, type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import type { Setup } from '../../../../checker/grade/history.ts'
 import { onlySteps } from '../../../../checker/grade/merge.ts'
 import { readDecisions } from '../../../../checker/grade/read-decisions.ts'
 import { findReused, type Reuse } from '../../../../checker/grade/reused-decisions.ts'
 import { withStarBonus } from '../../../../checker/grade/star-steps.ts'
 import type { Grader } from '../../../../checker/incidents/grade-hand-in.ts'
 import { type Roster, readRoster } from '../../../../checker/intake/roster.ts'
-import { withHiddenTests } from '../../../../checker/judge/hidden-tests.ts'
+import { isHidden, visibleIdOf, withHiddenTests } from '../../../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../../../checker/report/answers.ts'
 import { columnToFill } from '../../../../checker/report/gradebook.ts'
 import { plainLine } from '../../../../checker/report/plain-text.ts'
 import type { Decisions } from '../../../../checker/shared/decisions.ts'
 import { ALL_INCIDENTS, isIncident } from '../../../../checker/shared/incident-steps.ts'
-import { answeringFor } from './answering.ts'
+import { answeringFor, describeBasis } from './answering.ts'
+import { OPTION_OF } from './assignment-file.ts'
 import { decisionsFile, type Flags } from './flags.ts'
 
 const LAB_SECONDS = 120
@@ -31,8 +33,12 @@ export interface Task {
   readonly catalog: readonly Lab[]
   /** The labs with only the steps that are graded. */
   readonly labs: readonly Lab[]
-  /** The labs and steps as the command line names them. */
+  /** The ids of these steps, without the rows of hidden tests. */
+  readonly steps: readonly string[]
+  /** The labs and steps as the instructor names them. */
   readonly asked: readonly string[]
+  /** With an assignment's file: the steps that `--step` chooses to be judged again. */
+  readonly narrowed: readonly string[] | undefined
   /** The folder of hidden tests. */
   readonly hidden: string | undefined
   /** The time limit for one lab of one submission. */
@@ -45,33 +51,37 @@ export interface Task {
   readonly decisions: Decisions
   /** Undefined without a folder of results. */
   readonly reuse: Reuse | undefined
+  readonly setup: Setup
 }
 
-export async function readTask(values: Flags, paths: readonly string[], grader: Grader | undefined): Promise<Task> {
-  const incidents = values.incident.length > 0 ? await assignIncidents(values, paths, grader) : undefined
+export async function readTask(values: Flags, grader: Grader | undefined): Promise<Task> {
+  const incidents = values.incident.length > 0 ? await assignIncidents(values, grader) : undefined
   if (values['own-seeds'] && !incidents) throw new UsageError('--own-seeds needs --incident')
   const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
   if (!(seconds > 0))
     throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
   const workers = wholeNumber('--workers', values.workers, 1)
   const seed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 0)
-  const asked = [...values.lab, ...values.step].flatMap((word) => word.split(',')).map((word) => word.trim())
+  const asked = splitWords([...values.lab, ...values.step])
   const hidden = values.hidden && resolve(values.hidden)
   if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
   const catalog = incidents ? [incidents.lab] : readCatalog()
   const labs = incidents
     ? catalog
     : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
+  const rows = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+  const steps = rows.filter((row) => !isHidden(row))
+  const narrowed = narrow(values, catalog, steps)
 
-  const { roster, decided, reuse } = readOrExplain(() => {
+  const { roster, decided, reuse, setup } = readOrExplain(() => {
     const column = values.gradebook ? columnToFill(resolve(values.gradebook), values.column) : undefined
     const people = values.roster ?? values.gradebook
     const roster = people ? readRoster(resolve(people), values['id-column']) : undefined
     const decisions = findDecisions(values, roster)
-    if (!values.out) return { roster, decided: decisions }
-    const steps = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+    const setup = setupOf(values, labs, decisions, column?.name)
+    if (!values.out) return { roster, decided: decisions, setup }
     const reuse = findReused(resolve(values.out), { steps, file: resolve(decisionsFile(values)!), decisions, column })
-    return { roster, decided: { ...decisions, reused: reuse.reused }, reuse }
+    return { roster, decided: { ...decisions, reused: reuse.reused }, reuse, setup }
   })
   const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
   if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
@@ -79,14 +89,76 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
       'With --star-bonus, these steps have no maximum, because all have a ★. Leave out --star-bonus.',
     )
   }
-  const answering = answeringFor(values, paths)
-  return { incidents, catalog, labs, asked, hidden, seconds, workers, seed, answering, roster, decisions, reuse }
+  const answering = { ...answeringFor(values), basis: describeBasis(values, incidents ? steps : asked, decisions) }
+  return {
+    incidents,
+    catalog,
+    labs,
+    steps,
+    asked,
+    narrowed,
+    hidden,
+    seconds,
+    workers,
+    seed,
+    answering,
+    roster,
+    decisions,
+    reuse,
+    setup,
+  }
 }
 
-async function assignIncidents(values: Flags, paths: readonly string[], grader: Grader | undefined) {
+function splitWords(words: readonly string[]): string[] {
+  return words.flatMap((word) => word.split(',')).map((word) => word.trim())
+}
+
+function narrow({ narrowed = [], overrides }: Flags, catalog: readonly Lab[], steps: readonly string[]) {
+  if (narrowed.length === 0) return undefined
+  const words = splitWords(narrowed)
+  return words.flatMap((word) => {
+    const ids = catalog.flatMap((lab) => lab.steps.filter(stepFilter(catalog, [word], courseSteps))).map(({ id }) => id)
+    if (ids.some((id) => steps.includes(id))) return ids
+    throw new UsageError(`${word} is not among the steps of ${overrides}. To add it, change "steps" in that file.`)
+  })
+}
+
+function setupOf(values: Flags, labs: readonly Lab[], decisions: Decisions, column: string | undefined): Setup {
+  const path = decisionsFile(values)
+  const rows = labs.flatMap((lab) => lab.steps)
+  const option = (name: 'star-bonus' | 'hidden', affected: readonly Step[]) => ({
+    flag: `--${name}`,
+    steps: values[name] ? affected.map(({ id }) => visibleIdOf(id)) : [],
+    isInFile: values.inFile.includes(name),
+  })
+  const linesOf = (value: unknown, where: string): string[] =>
+    typeof value === 'object' && value !== null
+      ? Object.entries(value).flatMap(([name, each]) =>
+          linesOf(each, Array.isArray(value) ? where : `${where}${name}: `),
+        )
+      : [`${where}${value}`]
+  const decided = Object.entries(decisions).filter(([name]) => name !== 'accept' && !Object.hasOwn(OPTION_OF, name))
+  return {
+    file: path && existsSync(path) ? relative(values.out ?? '.', path) : undefined,
+    lines: linesOf(Object.fromEntries(decided), ''),
+    options: [
+      option(
+        'star-bonus',
+        rows.filter(({ star }) => star),
+      ),
+      option(
+        'hidden',
+        rows.filter(({ id }) => isHidden(id)),
+      ),
+    ],
+    column,
+  }
+}
+
+async function assignIncidents(values: Flags, grader: Grader | undefined) {
   const other = ONLY_FOR_LABS.find((option) => [values[option]].flat().some(Boolean))
   if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
-  const missing = paths.find((path) => !existsSync(path))
+  const missing = values.submissions.find((path) => !existsSync(path))
   if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
   const assignment = await import('../../../../checker/incidents/assignment.ts')
   return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)

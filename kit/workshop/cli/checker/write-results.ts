@@ -2,7 +2,9 @@
 import { resolve } from 'node:path'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { compareWithHistory, type GradedRun } from '../../../../checker/grade/falling-grades.ts'
 import { finalGrade } from '../../../../checker/grade/final-grade.ts'
+import { type History, includesAll, writeHistory } from '../../../../checker/grade/history.ts'
 import { limitTo } from '../../../../checker/grade/merge.ts'
 import { type gradeAll, type RunOptions, recallAll } from '../../../../checker/grade/run.ts'
 import { type Delivery, groupByWork } from '../../../../checker/intake/deliveries.ts'
@@ -11,44 +13,83 @@ import { authorsOf, findCopies } from '../../../../checker/report/copies/find-co
 import { writeFeedback } from '../../../../checker/report/feedback.ts'
 import { writeReports } from '../../../../checker/report/write-reports.ts'
 import type { Decisions } from '../../../../checker/shared/decisions.ts'
-import type { Flags } from './flags.ts'
+import { programName } from './answering.ts'
+import { assignmentFileFor } from './assignment-file.ts'
+import { decisionsFile, type Flags } from './flags.ts'
 import type { Task } from './task.ts'
 
 type Grades = Awaited<ReturnType<typeof gradeAll>>
 
 export interface Results {
   readonly run: RunOptions
-  /** All submissions, and those of them that this run has graded. */
+  /** All submissions, and those of them that the command has chosen. */
   readonly all: readonly Delivery[]
   readonly chosen: readonly Delivery[]
+  /** Of the students whom this run has graded. */
   readonly grades: Grades
   readonly remarks: readonly string[]
+  readonly history: History
+  readonly graded: Pick<GradedRun, 'kit' | 'hiddenTests' | 'uploads'>
 }
 
-/** Returns sentences that say what was written. */
-export async function writeResults(out: string, values: Flags, task: Task, results: Results): Promise<string[]> {
-  const { incidents, labs, asked, roster, decisions, answering } = task
-  const { run, all, chosen, grades, remarks } = results
+/** Returns sentences that say what was written, and the decisions with the questions about grades that have changed. */
+export async function writeResults(out: string, values: Flags, task: Task, results: Results) {
+  const { incidents, labs, steps, setup, asked, roster, answering } = task
+  const { run, all, chosen, remarks, history, graded } = results
   const sentences: string[] = []
   const gradebook = values.gradebook && resolve(values.gradebook)
-  const copies = incidents ? [] : findCopies(root, labs, authorsOf(all, labs))
-  const others = all.filter((delivery) => !chosen.includes(delivery))
-  const reported = [...grades, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
+  const copies = incidents ? [] : await findCopies(root, labs, authorsOf(all, labs), run.bounds.signal)
+  const others = all.filter(({ student }) => !results.grades.some(({ id }) => id === student.id))
+  const reported = [...results.grades, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
   const unjudged = others.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
   const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
   const lessons = { chapters: readChapters(root), records }
-  const reports = { decisions, answering, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
-  task.reuse?.remember()
+
+  const isFirstRun = !history.assignments.some((each) => includesAll(each.steps, steps))
+  const replacesOthers = history.reported !== steps.join()
+  const { decisions, vanished } = compareWithHistory(
+    history,
+    { ...graded, steps, setup, grades: reported },
+    run.decisions!,
+  )
+  const { column } = values
+  const reports = {
+    decisions,
+    answering,
+    gradebook,
+    column,
+    copies,
+    lessons,
+    roster,
+    unjudged,
+    remarks,
+    vanished,
+    replacesOthers,
+  }
   sentences.push(...writeReports(out, reported, run.isolation, reports))
+  task.reuse?.remember()
+  writeHistory(out, { ...history, reported: steps.join() })
+
   if (incidents) sentences.push(incidents.write(out, rowsOf(reported, decisions), roster))
-  const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked
-  if (gradebook) sentences.push(`To import, with ${describeSteps(graded)}: ${resolve(out, 'gradebook.csv')}`)
+  if (gradebook) {
+    sentences.push(`To import, with ${describeSteps(incidents ? steps : asked)}: ${resolve(out, 'gradebook.csv')}`)
+  }
+  const grades = gradesOf(chosen, results.grades)
   if (values.oral) {
     const { writeOral } = await import('../../../../checker/oral/write-oral.ts')
     sentences.push(...(await writeOral(out, chosen, grades, run)))
   }
   if (values.feedback) sentences.push(...(await writeFeedback(out, grades, decisions)))
-  return sentences
+  if (isFirstRun && values.inFile.length === 0 && values.format === 'table') {
+    const advice = `Save these lines as a file such as week-1.yaml. Then "${programName()} week-1.yaml" is the whole command:`
+    sentences.push('', advice, '', assignmentFileFor(values, decisionsFile(values)))
+  }
+  return { sentences, decisions }
+}
+
+export function gradesOf(chosen: readonly Delivery[], grades: Grades): Grades {
+  const byId = new Map(grades.map((grade) => [grade.id, grade]))
+  return chosen.map(({ student }) => byId.get(student.id)!)
 }
 
 export function rowsOf(grades: Grades, decisions: Decisions): ClassRow[] {

@@ -3,17 +3,18 @@
  *
  * A failure prints its seed and the smallest story. SEED=… tries other classes, and CLASSES=2000 more of them.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, posix } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readTable } from '../../../../../checker/intake/spreadsheet.ts'
-import { gradeLab } from '../../../../../checker/judge/judge.ts'
-import type { judgeSubmission } from '../../../../../checker/judge/judge-submission.ts'
 import { main } from '../../checker.ts'
+import { STAND_INS } from './judge.fixture.ts'
 import {
   daysLate,
+  HARMLESS_RUNS,
+  type LaterRun,
   needsNoQuestion,
   PEOPLE,
   PERCENT_PER_DAY,
@@ -23,6 +24,7 @@ import {
   story,
   truePercent,
   type Week,
+  withNewUpload,
 } from './story.fixture.ts'
 import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.fixture.ts'
 
@@ -34,30 +36,8 @@ vi.mock('../../../../../checker/report/copies/find-copies.ts', () => ({ findCopi
 vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
 
 const SEED = Number(process.env.SEED ?? 1)
-const CLASSES = Number(process.env.CLASSES ?? 12)
+const CLASSES = Number(process.env.CLASSES ?? 8)
 const TIMEOUT_MS = CLASSES * 20_000
-
-/** A step passes if none of its files is a stub or says "wrong", and each finds what it imports from a helper. */
-const judge: typeof judgeSubmission = async (submission, labs, _options, judged) => {
-  for (const lab of labs) {
-    const code = submission.labs.get(lab.name)!
-    const steps = lab.steps.map(({ id, files }) => {
-      const written = files.filter((path) => code.has(path) && !code.get(path)!.includes('new NotImplemented('))
-      let isRight = written.length === files.length
-      let detail = ''
-      for (const path of written) {
-        const [, name, from] = /^import \{ (of\w+) \} from '(.+)'$/.exec(code.get(path)!) ?? []
-        const helper = from && code.get(posix.join(posix.dirname(path), from))
-        if (from && helper === undefined) detail = `Could not resolve "${from}"`
-        if (code.get(path)!.startsWith('// wrong') || (name && !helper?.includes(name))) isRight = false
-      }
-      const status = isRight ? 'passed' : written.length > 0 ? 'wrong' : 'not begun'
-      return { step: id, status, passed: Number(isRight), total: 1, detail, report: '' } as const
-    })
-    judged(gradeLab(lab, { steps }))
-  }
-}
-const STAND_INS = { judgeSubmission: judge, kit: '', parts: { root: '', stubs: new Map(), exports: new Map() } }
 
 let place: string
 let printed = ''
@@ -72,8 +52,9 @@ afterEach(() => vi.restoreAllMocks())
 
 async function forAll<Input>(inputs: fc.Arbitrary<Input>, numRuns: number, check: (input: Input) => Promise<void>) {
   const inFreshFolder = async (input: Input) => {
-    place = mkdtempSync(join(tmpdir(), 'classes-'))
-    await check(input).finally(() => rmSync(place, { recursive: true, force: true }))
+    const outer = mkdtempSync(join(tmpdir(), 'classes-'))
+    place = join(outer, 'course')
+    await check(input).finally(() => rmSync(outer, { recursive: true, force: true }))
   }
   await fc.assert(fc.asyncProperty(inputs, inFreshFolder), { seed: SEED, numRuns })
 }
@@ -100,68 +81,158 @@ function decisionsOf({ partner, decision }: Week, dueDay: number): string[] {
   ]
 }
 
-/** The teacher knows the story, and pastes the printed answer that is true. */
-function answersAbout(student: number, { platform, weeks }: Story, number: number): string[] {
-  const { id } = PEOPLE[student]!
-  const week = weeks[number]!
-  const offered = [...printed.matchAll(/(To give full points|To let the failure stand):\n\s*(.+)/g)]
-  const pasted = offered.flatMap(([, label, line]) => {
-    const position = stepsOf(number).findIndex((step) => line!.includes(`"${id}": { points: { "${step}`))
-    return position >= 0 && passes(week, student, position) === label!.includes('full') ? line! : []
-  })
-  const unknown = `${PEOPLE[student]!.first} fixed`
-  if (printed.includes(`owners: { "${unknown}"`)) return [`owners: { "${unknown}": "${id}" }`]
-  return [...pasted, `students: { "${id}": { late_days: ${daysLate(platform, week, student)} } }`]
+/** One week, as the teacher has it on disk. */
+interface Assignment {
+  readonly told: Story
+  readonly number: number
+  readonly file: string
+  readonly decisions: readonly string[]
 }
 
-async function gradeWeek(told: Story, number: number): Promise<void> {
-  const { platform, weeks, keepsOldDecisions } = told
-  const week = weeks[number]!
+type Variation = LaterRun | 'names the files in another order'
+
+/** The teacher knows the story, and pastes the printed answer that is true. */
+function answersAbout(student: number, { told, number }: Assignment): string[] {
+  const { id, first } = PEOPLE[student]!
+  const week = told.weeks[number]!
+  if (printed.includes(`owners: { "${first} fixed"`)) return [`owners: { "${first} fixed": "${id}" }`]
+  const offered = [...printed.matchAll(/(To .+):\n\s*(.+)/g)].filter(([, , line]) => line!.includes(`{ "${id}": {`))
+  return offered.flatMap(([, label, line]) => {
+    if (line!.includes('late_days')) {
+      return line!.replace(/late_days: \d+/, `late_days: ${daysLate(told.platform, week, student)}`)
+    }
+    const position = stepsOf(number).findIndex((step) => line!.includes(`points: { "${step}`))
+    const truth = position >= 0 && passes(week, student, position) ? /full points/ : /failure stand/
+    return truth.test(label!) || label!.includes('what it earns') ? line! : []
+  })
+}
+
+function download({ told, number }: Assignment, variation?: Variation) {
+  const order = <Item>(items: Item[]) => (variation === 'names the files in another order' ? items.toReversed() : items)
   const dueDay = 10 + 7 * number
-  const uploads = uploadsOf(week, stepsOf(number), dueDay)
-  const onPlatform = uploads.filter(({ savedAs }) => !savedAs)
-  const entries = Object.entries(downloadOf(platform, onPlatform, dueDay))
+  const uploads = uploadsOf(told.weeks[number]!, stepsOf(number), dueDay)
+  const onPlatform = uploads.filter(
+    ({ savedAs, time }) => !savedAs && (variation !== 'takes an earlier download' || time.getHours() <= 10),
+  )
+  const files: Files = Object.fromEntries(order(Object.entries(downloadOf(told.platform, onPlatform, dueDay))))
   const mails = uploads.flatMap(({ savedAs, content }) => (savedAs ? put(`week-${number}/${savedAs}`, content) : []))
-  const gradebook = put('export.csv', gradebookOf(platform, onPlatform))
-  const options = ['--step', stepsOf(number).join(), '--gradebook', gradebook]
-  if (platform !== 'Moodle') options.push('--column', 'Grade')
-  if (week.hasHiddenTests) options.push('--hidden', join(put('hidden/3.4/more.test.ts', ''), '../..'))
-
-  /** Returns each student's cell, which is undefined if it is empty. */
-  const grade = async (file: string, decisions: readonly string[], order = <Item>(items: Item[]) => items) => {
-    const files: Files = Object.fromEntries(order(entries))
-    const download = put(`week-${number}/submissions.zip`, pack(files, '', timeOf(dueDay + 5, 12)))
-    await run(...order([download, ...mails]), ...options, '--overrides', put(file, decisions.join('\n')))
-    const { columns, rows } = readTable(join(place, 'results/gradebook.csv'))
-    const column = columns.findIndex((title) => title.startsWith('Grade'))
-    return rows.slice(-PEOPLE.length).map((cells) => (cells[column] ? Number(cells[column]) : undefined))
+  const all = put(`week-${number}/submissions.zip`, pack(files, '', timeOf(dueDay + 9, 12)))
+  return {
+    paths: order([all, ...(variation === 'forgets the mail' ? [] : mails)]),
+    gradebook: put('export.csv', gradebookOf(told.platform, onPlatform, told.maximum)),
   }
-  const expectTrue = (cell: number | undefined, student: number) =>
-    expect(cell, `week ${number}, ${PEOPLE[student]!.first}\n${printed}`).toBeCloseTo(
-      truePercent(told, number, student),
-      1,
-    )
+}
 
-  const decisions = decisionsOf(week, dueDay)
-  const file = `week-${keepsOldDecisions ? 0 : number}.yaml`
-  const written = keepsOldDecisions ? decisionsOf(week, 10) : decisions
-  let cells = await grade(file, written)
+/** Returns each student's percentage in the gradebook, which is undefined if the cell is empty. */
+async function grade(assignment: Assignment, variation?: Variation): Promise<(number | undefined)[]> {
+  const { told, number, file, decisions } = assignment
+  const { paths, gradebook } = download(assignment, variation)
+  const column = told.platform === 'Moodle' ? '' : `Grade ${variation === "names last week's column" ? 0 : number}`
+  const hasHiddenTests = told.weeks[number]!.hasHiddenTests && variation !== 'forgets the hidden tests'
+  if (hasHiddenTests) put('hidden/3.4/more.test.ts', '')
+  const oneStep = variation === 'grades one step again' ? ['--step', '3.4', '--again'] : []
+
+  if (told.command === "the assignment's file" && !/forgets the (decisions|hidden)/.test(variation ?? '')) {
+    const subject = [
+      `submissions: ${JSON.stringify(paths.map((path) => relative(place, path)))}`,
+      `steps: ${stepsOf(number).join(', ')}`,
+      `gradebook: export.csv\ncolumn: ${column}\nhidden_tests: ${hasHiddenTests ? 'hidden' : ''}`,
+    ]
+    await run(put(file, [...subject, ...decisions].join('\n')), ...oneStep)
+  } else {
+    const options = [
+      ...(column ? ['--column', column] : []),
+      ...(hasHiddenTests ? ['--hidden', join(place, 'hidden')] : []),
+      ...(variation === 'forgets the decisions' ? [] : ['--overrides', put(file, decisions.join('\n'))]),
+    ]
+    if (oneStep.length > 0) {
+      await run(...paths, ...options.slice(column ? 2 : 0), '--roster', gradebook, ...oneStep)
+      expect(printed).not.toContain('accept: [')
+    }
+    await run(...paths, ...options, '--gradebook', gradebook, '--step', stepsOf(number).join())
+  }
+  const { columns, rows } = readTable(join(place, 'results/gradebook.csv'))
+  const at = columns.findIndex((title) => title.startsWith(column || 'Grade'))
+  const maximum = Number(told.maximum.replace(',', ''))
+  return rows.slice(-PEOPLE.length).map((cells) => (cells[at] ? (100 * Number(cells[at])) / maximum : undefined))
+}
+
+/** @param mayAsk whether a student's grade may be held back */
+function expectTrue(
+  { told, number }: Assignment,
+  cells: readonly (number | undefined)[],
+  mayAsk = (_: number) => false,
+) {
   for (const [student, cell] of cells.entries()) {
-    if (cell !== undefined || needsNoQuestion(told, number, student)) expectTrue(cell, student)
+    if (cell === undefined && mayAsk(student)) continue
+    const where = `week ${number}, ${PEOPLE[student]!.first}\n${printed}`
+    expect(cell, where).toBeCloseTo(truePercent(told, number, student), 1)
   }
-  expect(await grade(file, written, (items) => items.toReversed()), 'again, in another order').toEqual(cells)
+}
 
-  // An answer can lead to a further question: first whose a file is, and then about its code.
-  for (let round = 0; round < 3 && cells.includes(undefined); round++) {
-    decisions.push(...cells.flatMap((cell, student) => (cell === undefined ? answersAbout(student, told, number) : [])))
-    cells = await grade(`week-${number}.yaml`, decisions)
+/** An answer can lead to a further question: first whose a file is, and then about its code. */
+async function answerAll(first: Assignment, firstCells: readonly (number | undefined)[]): Promise<Assignment> {
+  let assignment = first
+  let cells = firstCells
+  for (let round = 0; round < 4 && cells.includes(undefined); round++) {
+    const answers = cells.flatMap((cell, student) => (cell === undefined ? answersAbout(student, assignment) : []))
+    const accepted = answers.length > 0 ? [] : (printed.match(/accept: \[.*/g) ?? [])
+    assignment = { ...assignment, decisions: [...assignment.decisions, ...answers, ...accepted] }
+    cells = await grade(assignment)
   }
-  cells.forEach(expectTrue)
+  expectTrue(assignment, cells)
+  return assignment
+}
+
+async function gradeWeek(told: Story, number: number, lastWeek: Assignment | undefined): Promise<Assignment> {
+  const week = told.weeks[number]!
+  const own = { told, number, file: `week-${number}.yaml`, decisions: decisionsOf(week, 10 + 7 * number) }
+  const oldLateDays = lastWeek?.decisions.filter((line) => line.includes('late_days')) ?? []
+  const written = {
+    'a new file': own,
+    'the old file': { ...own, file: 'week-0.yaml', decisions: decisionsOf(week, 10) },
+    'a copy': { ...own, decisions: decisionsOf(week, 10) },
+    'a copy with the new deadline': { ...own, decisions: [...own.decisions, ...oldLateDays] },
+  }[lastWeek ? told.secondDecisions : 'a new file']
+  const cells = await grade(written)
+  expectTrue(written, cells, (student) => !needsNoQuestion(told, number, student))
+  expect(await grade(written, 'names the files in another order'), 'again, in another order').toEqual(cells)
+  let settled = await answerAll(written.decisions[0] === own.decisions[0] ? written : own, cells)
+
+  for (const later of week.laterRuns) {
+    if (later === 'moves all files') {
+      renameSync(place, `${place}-2026`)
+      place = `${place}-2026`
+    }
+    const again = later === 'grades the first week again' ? (lastWeek ?? settled) : settled
+    const laterCells = await grade(again, later)
+    expectTrue(again, laterCells, () => !HARMLESS_RUNS.some((harmless) => harmless === later))
+    if (later === "names last week's column" && number > 0 && told.platform !== 'Moodle') {
+      expect(laterCells, printed).toEqual(PEOPLE.map(() => undefined))
+    }
+  }
+  if (week.laterRuns.length > 0) expectTrue(settled, await grade(settled))
+
+  if (week.newUpload) {
+    const isPlain = week.works[3].event === 'one upload' && week.newUpload[1] !== 'stub' && told.platform !== 'Canvas'
+    const hasAnswers = settled.decisions.some((line) => line.includes('"104"'))
+    settled = { ...settled, told: withNewUpload(told, number) }
+    const newCells = await grade(settled)
+    expectTrue(settled, newCells, (student) => student === 3 && (!isPlain || hasAnswers))
+    settled = await answerAll(settled, newCells)
+  }
+  return settled
 }
 
 it('gives each student the true grade, at once or after a truthful answer', { timeout: TIMEOUT_MS }, async () => {
   await forAll(story, CLASSES, async (told) => {
-    for (const number of told.weeks.keys()) await gradeWeek(told, number)
+    const settled: Assignment[] = []
+    for (const number of told.weeks.keys()) settled.push(await gradeWeek(told, number, settled[0]))
+
+    if (settled.length === 1) return
+    const { paths, gradebook } = download(settled.at(-1)!)
+    await run(...paths, '--roster', gradebook, '--step', '3.1,3.3,3.4', '--overrides', put('term.yaml', ''))
+    expect(printed).not.toContain('accept: [')
   })
 })
 

@@ -39,6 +39,18 @@ const MISHAPS = [
   'a classmate sends code in this name',
 ] as const
 
+/** What the teacher does after a week's grades are complete. These must not lead to a question. */
+export const HARMLESS_RUNS = ['moves all files', 'grades one step again', 'grades the first week again'] as const
+/** After one of these, a grade may be held back. */
+const SLIPS = [
+  'forgets the decisions',
+  'forgets the mail',
+  'forgets the hidden tests',
+  'takes an earlier download',
+  "names last week's column",
+] as const
+export type LaterRun = (typeof HARMLESS_RUNS)[number] | (typeof SLIPS)[number]
+
 const archiveName = fc.constantFrom('labs', 'lab3', 'lab3-fixed', 'final', 'Abgabe 2')
 const code = fc.constantFrom('right', 'right with a helper', 'wrong', 'stub')
 
@@ -51,7 +63,7 @@ const work = fc.record({
   names: fc.tuple(archiveName, archiveName),
   oddPlace: fc.constantFrom('ports-fixed.ts', 'final/', 'fixed.zip'),
   damage: fc.constantFrom('7z', 'truncated'),
-  daysLate: fc.constantFrom(0, 0, 0, 2),
+  daysLate: fc.constantFrom<number>(0, 0, 0, 2),
 })
 
 const week = fc.record({
@@ -61,12 +73,18 @@ const week = fc.record({
   /** The teacher's decision about step 3.4. */
   decision: fc.constantFrom('none', 'double weight', 'bonus', 'Ida is excused'),
   hasHiddenTests: fc.boolean(),
+  laterRuns: fc.array(fc.constantFrom<LaterRun>(...HARMLESS_RUNS, ...SLIPS), { maxLength: 3 }),
+  /** The code with which Max replaces all his work in the end, three days later. */
+  newUpload: fc.option(fc.tuple(fc.constantFrom('right', 'wrong'), code), { nil: undefined, freq: 2 }),
 })
 
 export const story = fc.record({
   platform: fc.constantFrom('Moodle', 'Canvas', 'Blackboard', 'Gradescope', 'none'),
   weeks: fc.oneof({ arbitrary: fc.tuple(week), weight: 2 }, { arbitrary: fc.tuple(week, week), weight: 1 }),
-  keepsOldDecisions: fc.boolean(),
+  secondDecisions: fc.constantFrom('a new file', 'the old file', 'a copy', 'a copy with the new deadline'),
+  command: fc.constantFrom('options', "the assignment's file"),
+  /** Of the gradebook's columns, as the platform writes it. */
+  maximum: fc.constantFrom('100', '100', '50.00', '1,000.00'),
 })
 
 type ValueOf<Generator> = Generator extends fc.Arbitrary<infer Value> ? Value : never
@@ -78,6 +96,21 @@ export type Platform = Story['platform']
 /** The two assignments share a step. */
 export function stepsOf(week: number): readonly [StepId, StepId] {
   return week === 0 ? ['3.3', '3.4'] : ['3.1', '3.4']
+}
+
+/** The story after Max has handed in again. */
+export function withNewUpload(told: Story, number: number): Story {
+  const week = told.weeks[number]!
+  const [ann, bob, ida, max] = week.works
+  const again: Work = {
+    ...max,
+    code: week.newUpload!,
+    event: 'one upload',
+    clutter: 'none',
+    daysLate: max.daysLate + 3,
+  }
+  const changed: Week = { ...week, works: [ann, bob, ida, again] }
+  return { ...told, weeks: told.weeks.map((each) => (each === week ? changed : each)) as Story['weeks'] }
 }
 
 export function isInPair({ partner }: Week, student: number): boolean {
@@ -116,10 +149,10 @@ export function truePercent({ platform, weeks }: Story, number: number, student:
 }
 
 /** True if the manual names no reason to ask about this student. */
-export function needsNoQuestion({ platform, weeks, keepsOldDecisions }: Story, number: number, student: number) {
+export function needsNoQuestion({ platform, weeks, secondDecisions }: Story, number: number, student: number) {
   const week = weeks[number]!
   const { event } = workOf(week, student)
-  if (number > 0 && keepsOldDecisions) return false
+  if (number > 0 && secondDecisions !== 'a new file') return false
   // Canvas does not say how late a submission is.
   if (platform === 'Canvas' && daysLate(platform, week, student) > 0) return false
   // Partners may each write a helper of the same name.

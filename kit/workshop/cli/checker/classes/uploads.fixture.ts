@@ -43,7 +43,10 @@ export function uploadsOf(week: Week, steps: readonly StepId[], dueDay: number):
 }
 
 function uploadsOfOne(person: Person, work: Work, steps: readonly StepId[], day: number): Upload[] {
-  const [first, second] = steps.map((step, at) => codeOf(step, work.code[at]!, person.first)) as [Files, Files]
+  const [first, second] = steps.map((step, at) => codeOf(step, work.code[at]!, `${person.first}${work.daysLate}`)) as [
+    Files,
+    Files,
+  ]
   const main = STEPS[steps[0]!].files[0]
   const final = { ...first, ...second }
   const mistake = { [main]: `// wrong, the first try of ${person.first}` }
@@ -133,11 +136,11 @@ function clutterOf({ clutter, folder }: Work, files: Files): Files {
 
 /** The entries of the platform's download. Without a platform, each student has a folder. */
 export function downloadOf(platform: Platform, uploads: readonly Upload[], dueDay: number): Files {
-  const entries = uploads.map(({ person: { id, first, last }, name, content, time }, at) => {
+  const entries = uploads.map(({ person: { id, first, last }, name, content, time }) => {
     const late = uploads.some((each) => each.person.id === id && each.time.getDate() > dueDay) ? 'LATE_' : ''
     const paths: Record<Platform, string> = {
       Moodle: `${first} ${last}_${id}_assignsubmission_file/${name}`,
-      Canvas: `${(last + first).toLowerCase()}_${late}${id}_${5000 + at}_${name}`,
+      Canvas: `${(last + first).toLowerCase()}_${late}${id}_${time.getDate() * 100 + time.getHours()}_${name}`,
       Blackboard: `Lab_${id}_attempt_${localTime(time).replace(/[T:]/g, '-')}_${name}`,
       Gradescope: `submission_${id}/${name}`,
       none: `${first} ${last}/${name}`,
@@ -155,23 +158,24 @@ export function downloadOf(platform: Platform, uploads: readonly Upload[], dueDa
 const METADATA = 'submission_metadata.yml'
 
 /** The platform's export, which is also the roster. Those who have no gradebook of their own use that of Canvas. */
-export function gradebookOf(platform: Platform, uploads: readonly Upload[]): string {
+export function gradebookOf(platform: Platform, uploads: readonly Upload[], maximum: string): string {
   const table = (header: string, row: (person: Person) => string) => [header, ...PEOPLE.map(row), ''].join('\n')
   if (platform === 'Moodle') {
     return table(
       'Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission)',
-      ({ id, first, last }) => `Participant ${id},${first} ${last},Submitted,,100,${lastTimeOf(id, uploads) ?? '-'}`,
+      ({ id, first, last }) =>
+        `Participant ${id},${first} ${last},Submitted,,"${maximum}",${lastTimeOf(id, uploads) ?? '-'}`,
     )
   }
   if (platform === 'Blackboard') {
     return table(
-      'Last Name,First Name,Username,Student ID,Grade [Total Pts: 100 Score] |77',
-      ({ id, first, last }) => `${last},${first},${id},s${id},`,
+      `Last Name,First Name,Username,Student ID,${[0, 1].map((week) => `"Grade ${week} [Total Pts: ${maximum} Score] |7${week}"`)}`,
+      ({ id, first, last }) => `${last},${first},${id},s${id},,`,
     )
   }
   return table(
-    'Student,ID,SIS User ID,SIS Login ID,Section,Grade (51)\n    Points Possible,,,,,100',
-    ({ id, first, last }) => `"${last}, ${first}",${id},s${id},u${id},A,`,
+    `Student,ID,SIS User ID,SIS Login ID,Section,Grade 0 (51),Grade 1 (52)\n    Points Possible,,,,,"${maximum}","${maximum}"`,
+    ({ id, first, last }) => `"${last}, ${first}",${id},s${id},u${id},A,,`,
   )
 }
 

@@ -1,0 +1,273 @@
+/**
+ * A grade that the checker has written does not fall silently. Each run is compared, step by step, with the grades that
+ * the history has for its assignment.
+ *
+ * Both sides are counted by today's decisions, so a line that the instructor has edited is never a cause. A newer upload
+ * with new code for the step is none either. For any other cause, the grade is held back until the instructor removes the
+ * cause, decides the points, or accepts the change. A line `accept` names one change, and never settles a later one.
+ */
+import { basename } from 'node:path'
+import type { Fingerprint } from '../intake/fingerprint.ts'
+import { isHidden, visibleIdOf } from '../judge/hidden-tests.ts'
+import type { Decisions, LineToPaste, Question } from '../shared/decisions.ts'
+import { hashOf } from '../shared/hash-of.ts'
+import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
+import { finalGrade } from './final-grade.ts'
+import {
+  type History,
+  includesAll,
+  resultsOf,
+  type Setup,
+  type WrittenAssignment,
+  type WrittenGrade,
+} from './history.ts'
+import { latenessOf } from './late-days.ts'
+import { isChosen } from './partial-credit.ts'
+import { answerAbout, pointsField } from './pasted-answers.ts'
+import { isListed, round, weightOf } from './weights.ts'
+
+export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
+  readonly steps: readonly string[]
+  readonly setup: Setup
+  readonly grades: readonly SubmissionGrade[]
+  /** By student. */
+  readonly uploads: ReadonlyMap<string, Fingerprint>
+}
+
+export interface Compared {
+  /** With the questions about the changes. */
+  readonly decisions: Decisions
+  /** The ids of the students who had a grade for these steps, and are in none of the submissions now. */
+  readonly vanished: readonly string[]
+}
+
+const CAUSES = {
+  kit: 'The same code gets fewer points with this version of the kit',
+  download: 'The upload is older than the one that was graded before. Download the submissions again',
+  roster: 'The time of submission was known before, and is missing now. Name the roster again',
+  sent: 'was graded before, and is missing now. Name it with the submissions again',
+  code: 'The upload lacks code that was graded before. If an earlier upload has it, name that with the submissions',
+  order: 'The upload has changed, but nothing shows that it is newer than the one that was graded before',
+  same: 'The code has not changed. --again judges it once more',
+  time: 'The code has not changed, but its time of submission or its due date has',
+} as const
+type Cause = keyof typeof CAUSES
+
+interface Change {
+  readonly student: string
+  readonly cause: Cause
+  readonly text: string
+  /** The word with which the instructor accepts it. */
+  readonly token: string
+  /** The answer that keeps the earlier grade. */
+  readonly keep: string
+}
+
+const MAX_LISTED = 5
+
+/** Also adds the grades that are not held back to the history. */
+export function compareWithHistory(history: History, run: GradedRun, decided: Decisions): Compared {
+  const { steps, grades, uploads } = run
+  const same = history.assignments.find((each) => each.steps.join() === steps.join())
+  const earlier = same ?? findRelated(history.assignments, steps)
+  const writtenOf = (id: string) => earlier?.grades.get(id) ?? history.inherited.get(id)
+  const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
+
+  const losses = earlier ? findLosses(earlier, run).filter(isOpen) : []
+  const changes = grades
+    .flatMap((grade) => {
+      const written = writtenOf(grade.id)
+      // The grades of other steps may be from another week, so a rise since then says nothing.
+      const seen = same?.grades.has(grade.id) ? history.uploads.get(grade.id) : undefined
+      return written && grade.status === 'graded' ? findChanges(grade, written, { run, decisions: decided, seen }) : []
+    })
+    .filter(isOpen)
+  const aboutClass = losses.map(({ text, token }) => ({ text, lines: [acceptance([token])], isAboutClass: true }))
+  // A lost option can explain all other changes, so it is asked first.
+  const questionsOf = losses.length > 0 ? () => aboutClass : questionsAboutChanges(changes, grades, decided)
+  const held = new Map(grades.map(({ id }) => [id, questionsOf(id)]))
+  const decisions = { ...decided, held }
+
+  history.runs++
+  const vanished = [...(same?.grades.keys() ?? [])].filter((id) => !uploads.has(id))
+  if (losses.length > 0) return { decisions, vanished }
+  const assignment = same ?? { steps, grades: new Map<string, WrittenGrade>() }
+  if (!same) history.assignments.push(assignment)
+  const inDoubt = new Set(grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0))
+  // A new line about a student who is held back has changed no grade yet, and may be from the wrong file.
+  const isApplied = (line: string) =>
+    assignment.setup?.lines.includes(line) || ![...inDoubt].some(({ id }) => line.startsWith(`students: ${id}: `))
+  const lines = run.setup.lines.filter(isApplied)
+  if (!decided.reused?.length) assignment.setup = { ...run.setup, lines, run: history.runs }
+  for (const id of uploads.keys()) if (earlier?.grades.has(id)) assignment.grades.set(id, writtenOf(id)!)
+  const { kit, hiddenTests } = run
+  for (const grade of grades.filter((each) => each.status === 'graded' && !inDoubt.has(each))) {
+    const upload = uploads.get(grade.id)!
+    assignment.grades.set(grade.id, { run: history.runs, kit, hiddenTests, upload, ...resultsOf(grade) })
+  }
+  return { decisions, vanished }
+}
+
+/** The assignment that these steps are a part of, or that they add to. A table of several assignments has none. */
+function findRelated(all: readonly WrittenAssignment[], steps: readonly string[]): WrittenAssignment | undefined {
+  const bySize = all.toSorted((a, b) => a.steps.length - b.steps.length)
+  const whole = bySize.find((each) => includesAll(each.steps, steps))
+  const parts = bySize.filter((each) => includesAll(steps, each.steps))
+  const largest = parts.at(-1)
+  return whole ?? (parts.every((each) => includesAll(largest!.steps, each.steps)) ? largest : undefined)
+}
+
+/** The decisions and options that the earlier run had, and that the instructor has not deleted from their file. */
+function findLosses({ steps, setup: before }: WrittenAssignment, run: GradedRun): { text: string; token: string }[] {
+  const now = run.setup
+  if (!before) return []
+  // Other steps with a file and a column of their own are the next assignment, even if they overlap.
+  const isNarrowed = includesAll(steps, run.steps)
+  const hasSameColumn = now.column !== undefined && now.column === before.column
+  if (steps.length !== run.steps.length && !hasSameColumn && !(isNarrowed && now.file === undefined)) return []
+
+  const isSameFile = now.file !== undefined && now.file === before.file
+  const lines = isSameFile ? [] : before.lines.filter((line) => !now.lines.includes(line))
+  const options = before.options.filter(({ flag, steps, isInFile }) => {
+    const kept = now.options.find((each) => each.flag === flag)?.steps ?? []
+    const isEdited = isInFile && isSameFile
+    return !isEdited && steps.some((step) => run.steps.includes(step) && !kept.includes(step))
+  })
+  const texts = options.map(({ flag }) => `These steps were last graded with ${flag}, which this run lacks`)
+  if (lines.length > 0) {
+    texts.push(
+      `These steps were last graded with the decisions in ${basename(before.file!)}, and this run lacks some of ` +
+        `them (${listSome(lines)}). Name that file again`,
+    )
+  }
+  return texts.map((text) => ({ text, token: tokenOf('setup', [run.steps, before.run, text]) }))
+}
+
+interface Context {
+  readonly run: GradedRun
+  readonly decisions: Decisions
+  /** The student's uploads so far. Undefined if the written grade is not from exactly these steps. */
+  readonly seen: readonly Fingerprint[] | undefined
+}
+
+/** One for each cause. */
+function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decisions, seen }: Context): Change[] {
+  const [before, now] = [written.upload, run.uploads.get(grade.id)!]
+  const lacking = before.sentAfterwards.filter((name) => !now.sentAfterwards.includes(name))
+  const age = compareAge(now, before, seen ?? [])
+  // A newer upload under another name takes the place of the only one that there was.
+  const isMissing = lacking.length > 0 && (before.all !== before.timed || age <= 0)
+  const slip: Cause | undefined = isMissing ? 'sent' : age < 0 ? 'download' : undefined
+  const matters = (earlier: number, next: number) => next < earlier || (next > earlier && !!slip && !!seen)
+  const hasSameCode = ({ step, code }: KeptStep) => {
+    const id = visibleIdOf(step)
+    return [now.steps[id]!.code, code].includes(before.steps[id]?.code)
+  }
+  const causeOf = (row: KeptStep): Cause | undefined => {
+    const step = visibleIdOf(row.step)
+    if (hasSameCode(row)) {
+      if (isHidden(row.step) && run.hiddenTests !== written.hiddenTests) return undefined
+      return run.kit === written.kit ? 'same' : 'kit'
+    }
+    const isUnwritten =
+      row.status === 'not begun' || (row.status === 'begun' && written.rows[row.step]!.status !== 'begun')
+    if (slip) return slip
+    if (isUnwritten || now.steps[step]!.files < (before.steps[step]?.files ?? 0)) return 'code'
+    return age > 0 ? undefined : 'order'
+  }
+
+  const { points: given = {}, excused } = decisions.students?.[grade.id] ?? {}
+  const { inDoubt } = finalGrade(grade, decisions)
+  const rows = grade.labs.flatMap((lab) => lab.steps)
+  const results = resultsOf(grade).rows
+  const found = rows.flatMap((row) => {
+    const { step } = row
+    const old = written.rows[step]
+    const isSettled = given[step] !== undefined || isListed(step, excused) || inDoubt.some((each) => each.step === step)
+    if (!old || isSettled) return []
+    const [earlier, next] = [old, results[step]!].map(({ points, withShare }) =>
+      round((isChosen(visibleIdOf(step), decisions) ? withShare : points) * weightOf(step, decisions)),
+    ) as [number, number]
+    const cause = matters(earlier, next) ? causeOf(row) : undefined
+    return cause ? { cause, step, earlier, text: `${step} had ${earlier} points, and now has ${next}` } : []
+  })
+  const changeOf = (cause: Cause, what: string, keep: string): Change => ({
+    student: grade.id,
+    cause,
+    text: cause === 'sent' ? `${what}: ${lacking.join(', ')} ${CAUSES.sent}` : `${what}. ${CAUSES[cause]}`,
+    token:
+      cause === 'kit' ? tokenOf(cause, [run.steps, run.kit]) : tokenOf(cause, [grade.id, written.run, now.name, what]),
+    keep,
+  })
+  const changes = [...new Set(found.map(({ cause }) => cause))].map((cause) => {
+    const own = found.filter((each) => each.cause === cause)
+    const keep = pointsField(own.map(({ step, earlier }) => [step, earlier]))
+    return changeOf(cause, `Step ${own.map(({ text }) => text).join('; ')}`, keep)
+  })
+
+  const { submitted: _time, due: _due, late: _late, changedAfterwards: _changed, ...untimed } = grade
+  const [then, late] = [latenessOf({ ...untimed, ...written.times }, decisions), latenessOf(grade, decisions)]
+  // An inherited time may be that of any assignment.
+  if (before.name === '' || then.question || late.question || then.kept === late.kept) return changes
+  const what = `The late days were ${then.days}, and now are ${late.days}`
+  const hasLostTime = seen !== undefined && written.times.submitted !== undefined && grade.submitted === undefined
+  const ofCode = rows.every(hasSameCode) ? 'time' : age > 0 ? undefined : 'order'
+  const cause = hasLostTime ? 'roster' : matters(then.kept, late.kept) && (slip ?? ofCode)
+  return cause ? [...changes, changeOf(cause, what, `late_days: ${then.days}`)] : changes
+}
+
+/** Positive if the first is newer, and 0 if nothing tells. */
+function compareAge(now: Fingerprint, before: Fingerprint, seen: readonly Fingerprint[]): number {
+  if (now.sentAfterwards.some((name) => !before.sentAfterwards.includes(name)) && now.timed === before.timed) return 1
+  const at = now.order.findIndex(
+    (value, index) => value > 0 && before.order[index]! > 0 && value !== before.order[index],
+  )
+  const byTime = at < 0 ? 0 : now.order[at]! - before.order[at]!
+  // An upload that has returned proves nothing by its times: a folder has those at which it was copied, and Moodle's
+  // are in another file than the code.
+  const positionOf = ({ name }: Fingerprint) => seen.findIndex((each) => each.name === name)
+  return positionOf(now) < positionOf(before) ? Math.min(byTime, 0) : byTime
+}
+
+/** A cause that several students share is one question. Returns a function that gives those of a student. */
+function questionsAboutChanges(changes: readonly Change[], grades: readonly SubmissionGrade[], decisions: Decisions) {
+  const names = new Map(grades.map(({ id, name }) => [id, name]))
+  const shared = new Map<Cause, Question>()
+  for (const cause of ['kit', 'download', 'roster'] as const) {
+    const all = changes.filter((change) => change.cause === cause)
+    if (new Set(all.map(({ student }) => student)).size < 2) continue
+    const details = all.map(({ student, text }) => `${names.get(student)}: ${text.replace(`. ${CAUSES[cause]}`, '')}`)
+    shared.set(cause, {
+      text: CAUSES[cause],
+      details,
+      lines: [acceptance(all.map(({ token }) => token))],
+      isAboutClass: true,
+    })
+  }
+  return (id: string): Question[] => {
+    const { upload } = decisions.students?.[id] ?? {}
+    const questions = changes
+      .filter(({ student }) => student === id)
+      .map(
+        ({ cause, text, token, keep }) =>
+          shared.get(cause) ?? {
+            text,
+            lines: [answerAbout(id, 'To keep the earlier grade:', keep, upload), acceptance([token])],
+          },
+      )
+    return [...new Set(questions)]
+  }
+}
+
+function acceptance(tokens: readonly string[]): LineToPaste {
+  return { label: 'To accept the change:', line: `accept: [${[...new Set(tokens)].join(', ')}]` }
+}
+
+function tokenOf(cause: string, subject: unknown): string {
+  return `${cause}-${hashOf(subject).slice(0, 8)}`
+}
+
+function listSome(texts: readonly string[]): string {
+  const more = texts.length > MAX_LISTED ? [`and ${texts.length - MAX_LISTED} more`] : []
+  return [...texts.slice(0, MAX_LISTED), ...more].join('; ')
+}
