@@ -74,7 +74,14 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
   const losses = earlier ? findLosses(earlier, run).filter(isOpen) : []
+  const newLines = run.setup.lines
+  const oldLines = earlier?.setup?.lines ?? newLines
+  const edited = [...oldLines, ...newLines].filter((line) => oldLines.includes(line) !== newLines.includes(line))
+  // The instructor has given these students other uploads.
+  const isReassigned = (id: string) =>
+    edited.some((line) => /^(owners|groups): /.test(line) && line.endsWith(`: ${id}`))
   const changes = grades
+    .filter(({ id }) => !isReassigned(id))
     .flatMap((grade) => {
       const written = writtenOf(grade.id)
       // The grades of other steps may be from another week, so a rise since then says nothing.

@@ -18,8 +18,8 @@ const MAX_REASON_LENGTH = 160
 const PASSED_AT_HOME = 'passed all its tests at home'
 const POSSIBLE_CAUSES =
   'The checker may be the one that is wrong, because it runs code differently from "npm run lab". But a random or ' +
-  'newer test can also find a real mistake, a change in given/ does not count here, and a note can be forged. ' +
-  "Read the student's report and code"
+  'newer test can also find a real mistake, the student may have edited the tests or given/, which does not count ' +
+  "here, and a note can be forged. Read the student's report and code"
 const ASK_FOR_FILE = "If the file is the student's own, ask for it and grade again. Otherwise, decide the points"
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {

@@ -70,8 +70,8 @@ export function withAssignmentFile(flags: Flags, decisions: string | undefined):
   return { ...rest, ...steps, ...(roster && { roster }), ...(flags.out && { out: flags.out }), feedback: false }
 }
 
-/** The file that stands for this command, if it is saved in the current folder. */
-export function assignmentFileFor(flags: Flags, decisions: string | undefined): string {
+/** The file that stands for this command, with the advice to save it. */
+export function describeAsFile(flags: Flags, decisions: string | undefined, program: string): string {
   const options = { ...flags, step: [...flags.lab, ...flags.step] }
   const fields = FIELDS.flatMap((field) => {
     const value = options[OPTION_OF[field]]
@@ -79,7 +79,11 @@ export function assignmentFileFor(flags: Flags, decisions: string | undefined): 
     return [[field, Array.isArray(value) && field !== 'submissions' ? value.join(',') : value]]
   })
   const decided = decisions && existsSync(decisions) ? decodeText(readFileSync(decisions)) : ''
-  return yamlText(Object.fromEntries(fields)) + decided.replace(/^---\s*$/m, '')
+  let number = 1
+  while (existsSync(`assignment-${number}.yaml`)) number++
+  const name = `assignment-${number}.yaml`
+  const advice = `Save the following lines as ${name}. Then "${program} ${name}" is the whole command:`
+  return `${advice}\n\n${yamlText(Object.fromEntries(fields))}${decided.replace(/^---\s*$/m, '')}`
 }
 
 /** Among several paths, a YAML file may also be a stray one that a pattern has matched. */

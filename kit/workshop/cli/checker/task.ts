@@ -118,7 +118,9 @@ function narrow({ narrowed = [], overrides }: Flags, catalog: readonly Lab[], st
   const words = splitWords(narrowed)
   return words.flatMap((word) => {
     const ids = catalog.flatMap((lab) => lab.steps.filter(stepFilter(catalog, [word], courseSteps))).map(({ id }) => id)
-    if (ids.some((id) => steps.includes(id))) return ids
+    // A lab stands for those of its steps that the assignment has.
+    const shared = ids.filter((id) => steps.includes(id))
+    if (word.includes('.') ? shared.length === ids.length : shared.length > 0) return shared
     throw new UsageError(`${word} is not among the steps of ${overrides}. To add it, change "steps" in that file.`)
   })
 }

@@ -14,7 +14,7 @@ import { writeFeedback } from '../../../../checker/report/feedback.ts'
 import { writeReports } from '../../../../checker/report/write-reports.ts'
 import type { Decisions } from '../../../../checker/shared/decisions.ts'
 import { programName } from './answering.ts'
-import { assignmentFileFor } from './assignment-file.ts'
+import { describeAsFile } from './assignment-file.ts'
 import { decisionsFile, type Flags } from './flags.ts'
 import type { Task } from './task.ts'
 
@@ -81,8 +81,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
   }
   if (values.feedback) sentences.push(...(await writeFeedback(out, grades, decisions)))
   if (isFirstRun && values.inFile.length === 0 && values.format === 'table') {
-    const advice = `Save these lines as a file such as week-1.yaml. Then "${programName()} week-1.yaml" is the whole command:`
-    sentences.push('', advice, '', assignmentFileFor(values, decisionsFile(values)))
+    sentences.push('', describeAsFile(values, decisionsFile(values), programName()))
   }
   return { sentences, decisions }
 }

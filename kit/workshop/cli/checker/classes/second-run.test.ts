@@ -186,6 +186,14 @@ describe('a grade that was written', () => {
     expect(await run(`all.zip ${FLAGS} --overrides moved.yaml`)).toEqual({ 101: '14', 102: '15' })
   })
 
+  it('follows a line that gives a student another upload', async () => {
+    download({ 'leeann_101_2_labs.zip': labs(RIGHT, 2), 'raybob_102_1_labs.zip': labs(WRONG) })
+    put('week.yaml', FILE)
+    await run()
+    add('owners: { "101": "102", "102": "101" }')
+    expect(await run()).toEqual({ 101: '5', 102: '15' })
+  })
+
   it('asks about a lost --star-bonus, but not about a line that was deleted', async () => {
     annAndBob(RIGHT, 1)
     const file = FILE.replace('3.3, 3.4', '3')
