@@ -26,6 +26,8 @@ export const SAMPLES = {
   // The other lessons are played only with our answer.
   'shop/lessons': { cases: 'lessons', only: ['shop-night', 'shop-service', 'shop-readiness'] },
   'lessons/page.wire': { cases: 'chapters', only: ['scheduler', 'etcd'] },
+  // The printed code of all labs is compared with ours in any case.
+  'cli/solution': { cases: 'labs whose pasted core runs', only: ['03-scheduler'] },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'same-verdict': { cases: 'students', first: 1 },
   'same-verdict.test': { cases: 'steps', only: ['1.7'] },

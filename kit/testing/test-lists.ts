@@ -36,7 +36,7 @@ export const slow = [
   'kit/verification/released/later-day.wire.test.ts',
   'kit/verification/soak/{cluster.wire,soak}.test.ts',
   'kit/workshop/cli/{first-step,green-parts}.test.ts',
-  'kit/workshop/cli/{harm,keep-work,stuck}.test.ts',
+  'kit/workshop/cli/{harm,keep-work,solution,stuck}.test.ts',
   'kit/workshop/gate/{mutants,green-run,part-marks,released-steps,released-work}.test.ts',
   // It repeats `npm run typecheck` and `npm run lint`, which contributors run before a commit.
   'kit/workshop/gate/source.test.ts',

@@ -1,10 +1,11 @@
 /**
  * Markdown for the terminal: headings, paragraphs, lists, quotes, tables and code, wrapped to the page.
+ *
+ * Guarantee: code can be pasted. It is never wrapped, and a block of it has no margin, also in a list or a quote.
  */
 import Table from 'cli-table3'
 import MarkdownIt from 'markdown-it'
-import { wrapCode } from '../terminal/code.ts'
-import { indent, stripAnsi, visibleWidth, wrap } from '../terminal/layout.ts'
+import { indent, keepWhole, visibleWidth, withoutMarks, wrapMarked } from '../terminal/layout.ts'
 import type { Paint } from '../terminal/paint.ts'
 
 type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
@@ -14,9 +15,16 @@ interface Page {
   readonly width: number
 }
 
-export function renderMarkdown(markdown: string, paint: Paint, width: number): string[] {
+/** A margin would change a string of several lines, the `---` of YAML, and the end of a here-document. */
+const PASTED = ['ts', 'yaml', 'sh']
+/** It begins a line of such code. All that is put before it is removed at the end. */
+const NO_MARGIN = '\ue001'
+
+/** @param margin columns to the left of the text, in addition to its width */
+export function renderMarkdown(markdown: string, paint: Paint, width: number, margin = 0): string[] {
   const tokens = new MarkdownIt({ html: true }).parse(markdown, {})
-  return tidyBlankLines(renderBlocks(tokens, { paint, width }))
+  const lines = indent(tidyBlankLines(renderBlocks(tokens, { paint, width })), margin)
+  return lines.map((line) => withoutMarks(line.slice(line.indexOf(NO_MARGIN) + 1)))
 }
 
 /** A list of sibling blocks, each followed by an empty line. */
@@ -37,12 +45,12 @@ function renderBlock(token: Token, inner: readonly Token[], page: Page): string[
     case 'heading_open':
       return heading(Number(token.tag.slice(1)), inline(inner[0], paint), page)
     case 'paragraph_open':
-      return wrap(inline(inner[0], paint), width)
+      return wrapMarked(inline(inner[0], paint), width)
     case 'inline':
-      return wrap(inline(token, paint), width)
+      return wrapMarked(inline(token, paint), width)
     case 'fence':
     case 'code_block':
-      return indent(code(token, width - 2).map(paint.link), 2)
+      return code(token, paint)
     case 'bullet_list_open':
     case 'ordered_list_open':
       return list(token, inner, page)
@@ -61,10 +69,9 @@ function renderBlock(token: Token, inner: readonly Token[], page: Page): string[
   }
 }
 
-/** Pictures and output are left as they are drawn; only source text may be wrapped. */
-function code(token: Token, width: number): string[] {
-  const text = token.content.trimEnd()
-  return ['ts', 'yaml'].includes(token.info.split(' ')[0]!) ? wrapCode(text, width) : text.split('\n')
+function code({ content, info }: Token, paint: Paint): string[] {
+  const lines = content.trimEnd().split('\n').map(paint.link)
+  return PASTED.includes(info.split(' ')[0]!) ? lines.map((line) => NO_MARGIN + line) : indent(lines, 2)
 }
 
 function heading(level: number, text: string, { paint, width }: Page): string[] {
@@ -100,15 +107,25 @@ function table(inner: readonly Token[], { paint, width }: Page): string[] {
     Math.max(...rows.map((row) => visibleWidth(row[column] ?? ''))),
   )
   const colWidths = fitColumns(natural, width - columns - 1)
+  const fits = (cell: string, column: number) =>
+    cell.split(' ').every((word) => visibleWidth(word) <= colWidths[column]! - 2)
+  if (!rows.every((row) => row.every(fits))) return rowsAsParagraphs(rows, width)
   const drawn = new Table({ head: [], style: { head: [], border: [] }, colWidths, wordWrap: true })
-  drawn.push(...rows.map((row) => row.map((cell, column) => breakLongWords(cell, colWidths[column]! - 2))))
+  drawn.push(...rows)
   return drawn.toString().split('\n')
 }
 
-/** The table would cut off a word that is wider than its column. */
-function breakLongWords(cell: string, width: number): string {
-  const fits = cell.split(' ').every((word) => visibleWidth(word) <= width)
-  return fits || width < 1 ? cell : stripAnsi(cell).replace(new RegExp(`\\S{${width}}(?=\\S)`, 'g'), '$& ')
+/** A table would cut off code that is wider than its column. So each cell gets its own line, after its column's title. */
+function rowsAsParagraphs([titles = [], ...rows]: readonly string[][], width: number): string[] {
+  return rows.flatMap((row) => {
+    const cells = row.flatMap((cell, column) => {
+      if (cell === '') return []
+      const title = titles[column] ?? ''
+      const [first = '', ...rest] = wrapMarked(visibleWidth(title) > 0 ? `${title}: ${cell}` : cell, width - 2)
+      return [first, ...indent(rest, 2)]
+    })
+    return [...cells, '']
+  })
 }
 
 /** Narrow columns keep their width; what is left is shared by the wide ones. Each cell has a space on both sides. */
@@ -124,7 +141,7 @@ function fitColumns(natural: readonly number[], room: number): number[] {
 /** Comments (such as the include markers) vanish; of other markup only the words stay. */
 function html(content: string, { width }: Page): string[] {
   const text = plain(content.replace(/<!--[\s\S]*?-->/g, '')).replace(/\s+/g, ' ')
-  return text === '' ? [] : wrap(text, width)
+  return text === '' ? [] : wrapMarked(text, width)
 }
 
 function inline(token: Token | undefined, paint: Paint): string {
@@ -135,7 +152,7 @@ function inline(token: Token | undefined, paint: Paint): string {
   }
   for (const child of token?.children ?? []) {
     if (child.type === 'text') put(child.content)
-    else if (child.type === 'code_inline') put(paint.link(child.content))
+    else if (child.type === 'code_inline') put(paint.link(keepWhole(child.content)))
     else if (child.type === 'softbreak') put(' ')
     else if (child.type === 'hardbreak') text += '\n'
     else if (child.type === 'strong_open') open.push(paint.strong)

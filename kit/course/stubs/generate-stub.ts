@@ -156,7 +156,7 @@ function afterHeadComment(text: string): number {
 }
 
 /** Names that are read somewhere below a node. Property names are not reads; types are. */
-function collectNames(node: unknown, into: Set<string>): void {
+export function collectNames(node: unknown, into: Set<string>): void {
   if (Array.isArray(node)) {
     for (const each of node) collectNames(each, into)
     return

@@ -41,11 +41,39 @@ export function spread(left: string, right: string, width: number): string {
 /** The first column of a timeline: `  12.500 s  `. */
 const TIME_COLUMN = /^ *\d+\.\d+ s {2}/
 
+/** It stands for a space at which no line may end. Unlike a no-break space, it is never printed. */
+const GLUE = '\ue000'
+/** A command ends with its sentence, or with its colour. */
+const ARGUMENTS = String.raw`(?:(?![.,;:)](?:\s|$)|\.?\)|  )[^\n\u001b])*`
+const CODE_IN_PROSE = new RegExp(
+  [
+    '`[^`\n]*`',
+    String.raw`"(?:sudo|npm|npx|kubectl|docker|git) [^"\n]*"`,
+    String.raw`(?:\b|(?<=\dm))(?:npm (?:run|start --|test --)|npx )${ARGUMENTS}`,
+    `(?<=: )(?:sudo|kubectl|docker|git) ${ARGUMENTS}`,
+  ].join('|'),
+  'g',
+)
+
+/** Marks code that `wrap` and `wrapMarked` must not break. */
+export function keepWhole(code: string): string {
+  return code.replaceAll(' ', GLUE)
+}
+
+export function withoutMarks(text: string): string {
+  return text.replaceAll(GLUE, ' ')
+}
+
 /**
- * Breaks text at spaces. Line ends and indentation in the text stay; a word longer than the line stays whole. A line of
- * a timeline continues beside its time.
+ * Breaks text at spaces. Line ends and indentation in the text stay; a word longer than the line stays whole. So does a
+ * command, or code between backticks, because people paste them. A line of a timeline continues beside its time.
  */
 export function wrap(text: string, width: number): string[] {
+  return wrapMarked(text.replace(CODE_IN_PROSE, keepWhole), width)
+}
+
+/** As `wrap`, for a text whose code has been marked with `keepWhole`. */
+export function wrapMarked(text: string, width: number): string[] {
   return text.split('\n').flatMap((paragraph) => {
     const words = paragraph.trim().split(' ')
     const hanging = ' '.repeat(TIME_COLUMN.exec(paragraph)?.[0].length ?? 0)
@@ -59,7 +87,7 @@ export function wrap(text: string, width: number): string[] {
         line = `${line} ${word}`
       }
     }
-    return [...lines, line.trimEnd()]
+    return [...lines, line.trimEnd()].map(withoutMarks)
   })
 }
 

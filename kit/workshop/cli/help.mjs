@@ -64,6 +64,8 @@ export function listCommands(present, isPackage) {
   return [...groups, `To learn more about a command: ${typed('help')} lab`].join('\n\n')
 }
 
+const HELP_WIDTH = 79
+
 /**
  * The comment at the head of a command's file is its help.
  * @param {string} file
@@ -72,9 +74,24 @@ export function helpOf(file) {
   const head = /\/\*\*([\s\S]*?)\*\//.exec(readFileSync(file, 'utf8'))?.[1] ?? ''
   const text = head
     .replace(/^ \* ?/gm, '')
-    .replaceAll('`', '')
     .replaceAll('*\\/', '*/')
     .trim()
   const paragraphs = text.split('\n\n').map((paragraph) => paragraph.replaceAll('\n', ' '))
-  return paragraphs.map((paragraph) => paragraph.replace(/(.{1,79})(?: |$)/g, '$1\n')).join('\n')
+  return paragraphs.map(wrapped).join('\n')
+}
+
+/**
+ * Code between backticks stays on one line, so that it can be pasted.
+ * @param {string} paragraph
+ */
+function wrapped(paragraph) {
+  const lines = ['']
+  for (const marked of paragraph.match(/(?:`[^`]*`|\S)+/g) ?? []) {
+    const word = marked.replaceAll('`', '')
+    const line = lines.pop()
+    if (!line) lines.push(word)
+    else if (line.length + 1 + word.length <= HELP_WIDTH) lines.push(`${line} ${word}`)
+    else lines.push(line, word)
+  }
+  return `${lines.join('\n')}\n`
 }

@@ -2,45 +2,71 @@
  * `npm run solution 3.2`: shows the solution of a step, each function below your own version. For a small component, it
  * shows our whole file.
  *
- * `npm run solution 3.1 add` shows only that function, and the helpers that it uses.
+ * `npm run solution 3.1 add` shows only that function, and the helpers that it uses. You can paste what it
+ * prints. If your file lacks an import for that, it comes first.
  */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCatalog } from '#course/catalog.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { findPart } from '#course/runner/hints/hints.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { selectStep } from '#course/runner/session/selection.ts'
+import { printImports } from '#course/stubs/import-text.ts'
+import { missingImports } from '#course/stubs/missing-imports.ts'
 import { type Passage, passageOf, readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
-import { wrapCode } from '#course/terminal/code.ts'
-import { indent, pageWidth } from '#course/terminal/layout.ts'
-import { createPaint, wantsColours } from '#course/terminal/paint.ts'
-import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { pageWidth } from '#course/terminal/layout.ts'
+import { createPaint, type Paint, wantsColours } from '#course/terminal/paint.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 
 export function main(args: string[]): number {
   const { lab, step } = selectStep(readCatalog(), args[0], 'solution')
-  const paint = createPaint(wantsColours(process.stdout))
-  const width = pageWidth(process.stdout)
+  const page = { paint: createPaint(wantsColours(process.stdout)), width: pageWidth(process.stdout) }
+  const solutionOf = readSolution(repositoryRoot, lab.name, generateStubTree(repositoryRoot, lab.name).tasks)
+  console.log(solutionLines(repositoryRoot, lab, step, args.slice(1), page, solutionOf).join('\n'))
+  return 0
+}
+
+interface Page {
+  readonly paint: Paint
+  readonly width: number
+}
+
+/**
+ * Code is neither wrapped nor indented, because both can change what it means.
+ *
+ * @param names the parts to show. Empty: all of them
+ */
+export function solutionLines(
+  root: string,
+  lab: Lab,
+  step: Step,
+  names: readonly string[],
+  { paint, width }: Page,
+  solutionOf: ReturnType<typeof readSolution>,
+): string[] {
+  const readText = (path: string) => readSource(root, path)
   const ownParts = readParts(root, lab, step)
-  const named = args.slice(1).map((name) => findPart(step, ownParts, name) ?? name)
+  const named = names.map((name) => findPart(step, ownParts, name) ?? name)
   const symbols = named.length > 0 ? named : undefined
   const shownParts = ownParts.filter(({ symbol }) => symbols?.includes(symbol) ?? true)
-  const solutionOf = readSolution(root, lab.name, generateStubTree(root, lab.name).tasks)
   const { parts, chores, helpers } = solutionOf(step.id, symbols)
   const lines = ['', `  ${paint.strong(`${step.id}  ${step.title}`)}`, '']
   const heading = (symbol: string, remark = '') =>
     lines.push(paint.quiet('─'.repeat(width)), `  ${paint.strong(symbol)}${remark}`, '')
-  const code = ({ text }: Passage) => lines.push('', ...indent(wrapCode(text, width - 4), 4), '')
+  const code = ({ text }: Passage) => lines.push('', text, '')
 
   if (step.whole && symbols) lines.push('  A small component has no separate parts, so this is all of it.', '')
   for (const path of step.whole ? step.files.map((name) => `solutions/${lab.name}/${name}`) : []) {
     lines.push(`  ${paint.good('Solution')}  ${paint.link(path)}`)
     code({ symbol: '', path, text: readText(path) })
   }
+  const shown = [...parts, ...chores].filter(({ symbol }) => shownParts.some((part) => part.symbol === symbol))
+  if (!step.whole) lines.push(...importLines(root, [...shown, ...helpers], paint))
   for (const { symbol, file, written } of step.whole ? [] : shownParts) {
     const path = file.replace(`labs/${lab.name}/src/`, `solutions/${lab.name}/`)
-    const yours = existsSync(join(root, file)) ? passageOf(file, readText(file), symbol) : undefined
+    const yours = passageOf(file, readText(file), symbol)
     // A chore that the learner has half written is a part for them.
     const ours = [...parts, ...chores].find((each) => each.symbol === symbol)
     heading(symbol)
@@ -57,14 +83,36 @@ export function main(args: string[]): number {
   }
   for (const helper of step.whole ? [] : helpers) {
     heading(helper.symbol, '   the solution adds this, and uses it in the code above')
+    const file = ownFileOf(helper.path)
+    if (passageOf(file, readText(file), helper.symbol)?.text === helper.text) {
+      lines.push(`  ${paint.good('Yours is the same.')}`, '')
+      continue
+    }
     lines.push(`  ${paint.good('Solution')}  ${paint.link(helper.path)}`)
     code(helper)
   }
   lines.push(`  ${paint.quiet('Your code may look different: the tests check only what it does.')}`, '')
-  console.log(lines.join('\n'))
-  return 0
+  return lines
 }
 
-function readText(path: string): string {
-  return readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
+/** For each of the learner's files: the imports that these passages of the solution need there. */
+function importLines(root: string, passages: readonly Passage[], paint: Paint): string[] {
+  return [...new Set(passages.map(({ path }) => path))].flatMap((path) => {
+    const file = ownFileOf(path)
+    const texts = passages.filter((passage) => passage.path === path).map(({ text }) => text)
+    const { bindings, importedAsType } = missingImports(texts, readSource(root, path), readSource(root, file))
+    if (bindings.length === 0) return []
+    const removals = importedAsType.map((name) => `  First remove ${name} from your imports: there, it is only a type.`)
+    const imports = printImports(bindings, '', undefined)
+    return [`  ${paint.open('Imports')}   to add to ${paint.link(file)}`, ...removals, '', imports, '']
+  })
+}
+
+function ownFileOf(path: string): string {
+  return path.replace(/^solutions\/([^/]+)/, 'labs/$1/src')
+}
+
+/** A file that the learner has deleted is empty. */
+function readSource(root: string, path: string): string {
+  return existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n') : ''
 }

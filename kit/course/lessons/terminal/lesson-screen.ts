@@ -15,7 +15,7 @@ const width = () => pageWidth(process.stdout) - 2
 const wrapped = (lines: readonly string[]) => lines.flatMap((line) => wrap(line, width()))
 
 export function printText(markdown: string): void {
-  print(renderMarkdown(markdown, paint, width()))
+  process.stdout.write(`\n${renderMarkdown(markdown, paint, width(), 2).join('\n')}\n`)
 }
 
 export function printHeading(chapter: Chapter, lesson: ChapterStop): void {
