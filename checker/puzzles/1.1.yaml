@@ -18,8 +18,8 @@ names:
 situations: [demo, lateRequest, lostAnswer, outdatedRequest, missedWrite, shorterLog]
 notes:
   missedWrite: >-
-    This is the second problem: a candidate that lacks a confirmed write must not win. C's log is longer, but x and y
-    are unconfirmed writes of an older term. In the figure, t2 means term 2, and a dash is an empty entry.
+    This is the second problem: a candidate that lacks a confirmed write must not win. C's log is longer, but x, y
+    and z are unconfirmed writes of an older term. In the figure, t2 means term 2, and a dash is an empty entry.
     `lastLogIndex` and `lastLogTerm` describe the last entry of a log.
 # The voter is a copy. If it were not sealed, a new field would be forgotten without an error.
 call: "return required(yourLines({ request, voter: Object.seal(voter) }))"

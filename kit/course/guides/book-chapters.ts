@@ -27,7 +27,13 @@ export const BOOK_CHAPTERS: Readonly<Record<string, readonly BookChapter[]>> = {
       incident: 18,
     },
     { id: '1.3', question: 'When is a write safe?', isInDepth: true, lesson: 'etcd-wait', incident: 18 },
-    { id: '1.9', question: 'How can a read be sure to see the latest write?', lesson: 'etcd-old-leader', incident: 18 },
+    {
+      id: '1.9',
+      question: 'How can a read be sure to see the latest write?',
+      isInDepth: true,
+      lesson: 'etcd-old-leader',
+      incident: 18,
+    },
   ],
   '02-apiserver': [
     { id: 'kubectl', lesson: 'api-server-create', steps: ['2.1', '2.11'] },

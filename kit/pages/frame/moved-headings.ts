@@ -69,6 +69,8 @@ const MOVED: Readonly<Record<string, string>> = {
   'labs.html#what-was-green-stays-green': 'upgrading.html',
   'labs.html#working-on-the-labs': 'labs.html',
   'labs.html#writing-a-step': 'kit.html',
+  'read-1.9.html#experiment-kill-the-leader': 'read-1-experiment.html',
+  'read-all.html#read-1.9-experiment-kill-the-leader': 'read-all.html#read-1-experiment',
   'read-5.5.html#experiment-kill-the-shops-container': 'read-5-experiment.html',
   'read-all.html#read-5.5-experiment-kill-the-shops-container': 'read-all.html#read-5-experiment',
   'read-6.6.html#experiment-thirty-visits-to-the-shop': 'read-6-experiment.html',

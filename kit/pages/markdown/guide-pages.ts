@@ -9,6 +9,7 @@ import type MarkdownIt from 'markdown-it'
 import { anchorOf, type Lab, readCatalog } from '#course/catalog.ts'
 import { inLearningOrder } from '#course/core.ts'
 import { filesAsNames } from '#course/guides/file-links.ts'
+import { withoutPathLinks } from '#course/guides/path-links.ts'
 import { replacePictures } from '#course/guides/pictures.ts'
 import { titleOf } from '#course/guides/reading-path.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -79,7 +80,7 @@ export function withCoresFirst(pages: readonly GuidePage[], labs: readonly Lab[]
 
 /** The text of a guide, with its figures, its pictures and its names of files as the site needs them. */
 export function readMarkdown(root: string, source: string): string {
-  const markdown = filesAsNames(withSwitches(readWithFigures(root, source), root, source))
+  const markdown = filesAsNames(withSwitches(withoutPathLinks(readWithFigures(root, source)), root, source))
   return replacePictures(markdown, source, (path, description) => pictureHtml(root, path, description))
 }
 

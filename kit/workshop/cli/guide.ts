@@ -18,6 +18,7 @@ import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { placeInLab } from '#course/core.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
 import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
+import { withoutPathLinks } from '#course/guides/path-links.ts'
 import { replacePictures } from '#course/guides/pictures.ts'
 import {
   experimentIn,
@@ -30,7 +31,7 @@ import {
 } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
-import { indent, pageWidth } from '#course/terminal/layout.ts'
+import { pageWidth } from '#course/terminal/layout.ts'
 import { page } from '#course/terminal/pager.ts'
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
@@ -54,10 +55,14 @@ export async function main(args: string[]): Promise<number> {
     return 1
   }
   const guide = readFileSync(join(repositoryRoot, source), 'utf8').replaceAll('\r\n', '\n')
-  const part = replacePictures(cut(guide), source, (file, description) => `*Picture* (\`${file}\`): ${description}`)
+  const part = replacePictures(
+    cut(withoutPathLinks(guide)),
+    source,
+    (file, description) => `*Picture* (\`${file}\`): ${description}`,
+  )
   const text = unfold(filesAsPaths(part, source), `npm run guide ${id}`, answer) + lastLines(path, id, answer)
-  const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
-  await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)
+  const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4, 2)
+  await show(`${['', ...lines, ''].join('\n')}\n`)
   return 0
 }
 

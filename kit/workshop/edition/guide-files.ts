@@ -3,8 +3,9 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
+import { withPathLinks } from '#course/guides/path-links.ts'
 import { picturesOf } from '#course/guides/pictures.ts'
-import { markdownFilesOf } from '#course/guides/reading-path.ts'
+import { markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { recordingFile } from '#course/switches/blocks.ts'
 
@@ -22,7 +23,10 @@ export function bookFiles(root: string, labs: readonly string[]): string[] {
 export function guideFiles(root: string, offered: readonly Lab[]): Map<string, string> {
   const labs = offered.map(({ name }) => name)
   const paths = bookFiles(root, labs)
-  return new Map(paths.map((path) => [path, withoutSolutions(readFileSync(join(root, path), 'utf8'))]))
+  const read = (path: string) => withoutSolutions(readFileSync(join(root, path), 'utf8'))
+  // The reading path of an edition leads only through its own labs.
+  const stops = readingPath(root, offered)
+  return new Map(paths.map((path) => [path, withPathLinks(path, stops, read)]))
 }
 
 export function withoutSolutions(guide: string): string {

@@ -1,11 +1,19 @@
 /** The guides serve three readers: one who only reads, one who writes the code with the folds closed, and a class. */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readCatalog } from '#course/catalog.ts'
+import { gitHubAnchorOf, readCatalog } from '#course/catalog.ts'
 import { coreSteps } from '#course/core.ts'
 import { withoutAnswers } from '#course/guides/folded-answers.ts'
-import { chapterFilesOf, experimentIn, markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
+import {
+  chapterFilesOf,
+  experimentIn,
+  markdownFilesOf,
+  PROLOGUE,
+  readingPath,
+  type Stop,
+  titleOf,
+} from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -18,6 +26,26 @@ const FOR_BUILDERS = /<!-- builder -->[\s\S]*?<!-- \/builder -->/g
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
 const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
+
+it('leads a reader of the Markdown along the main path by its links alone (if not: npm run stubs)', () => {
+  const visited: string[] = []
+  let file = PROLOGUE.source
+  let rest = read(file)
+  for (;;) {
+    const [, title, target, anchor] = /^\*\*Next:\*\* \[(.*)\]\(([^#)]*)#?(.*)\)$/m.exec(rest) ?? []
+    if (!title || visited.includes(title)) break
+    visited.push(title)
+    if (target) file = posix.join(file, '..', target)
+    const sections = read(file).split(/^(?=#+ )/m)
+    const at = anchor ? sections.findIndex((section) => gitHubAnchorOf(titleOf(section)) === anchor) : 0
+    expect(at, `${file}#${anchor}`).toBeGreaterThanOrEqual(0)
+    rest = sections.slice(at).join('')
+  }
+  const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth && stop !== PROLOGUE)
+  const titleIn = ({ shows, source, question, title }: Stop) =>
+    shows === 'experiment' ? titleOf(experimentIn(read(source))) : (question ?? title)
+  expect(visited).toEqual(mainPath.map(titleIn))
+})
 
 describe.each(readCatalog())('the guide of lab $number', (lab) => {
   const guide = read(`labs/${lab.name}/README.md`)

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { readAddresses } from '#course/addresses.ts'
 import { parseLab } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { markdownFilesOf } from '#course/guides/reading-path.ts'
+import { withoutPathLinks, withPathLinks } from '#course/guides/path-links.ts'
+import { markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
 import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { replaceSwitches } from '#course/switches/blocks.ts'
@@ -39,11 +40,15 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
   // The hours depend on the length of the guides, and the lists of steps show the hours.
   const labs = course.labs.map((lab) => {
     const path = `labs/${lab.name}/lab.yaml`
-    const guide = drafts.read(`labs/${lab.name}/README.md`)
+    const guide = withoutPathLinks(drafts.read(`labs/${lab.name}/README.md`))
     drafts.fill(path, (yaml) => fillHours(yaml, root, lab, guide, stubsOf(lab.name).tasks))
     return parseLab(lab.name, drafts.read(path))
   })
   for (const lab of labs) drafts.fill(`labs/${lab.name}/README.md`, (guide) => fillCore(guide, lab, labs))
+  const stops = readingPath(root, labs)
+  for (const source of new Set(stops.map((stop) => stop.source))) {
+    drafts.fill(source, () => withPathLinks(source, stops, (file) => drafts.read(file)))
+  }
   for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }

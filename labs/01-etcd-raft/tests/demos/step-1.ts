@@ -77,14 +77,14 @@ export const missedWrite: FigureDemo = {
     'compares the candidate’s log',
     'a follower can vote in each term',
   ],
-  play: (show) => electAfterWrite(show, { A: '2:v2', B: '2:v2', C: '1:x 1:y' }),
+  play: (show) => electAfterWrite(show, { A: '2: 2:v2', B: '2: 2:v2', C: '1:x 1:y 1:z' }),
 }
 
 export const shorterLog: FigureDemo = {
   about: 'The leader A has confirmed v2, and dies. The log of C ends in the same term as that of B, but before v2.',
   lanes: IDS,
   tests: ['helps no candidate that may lack', 'compares the candidate’s log'],
-  play: (show) => electAfterWrite(show, { A: '2:x 2:v2', B: '2:x 2:v2', C: '2:x' }),
+  play: (show) => electAfterWrite(show, { A: '2: 2:v2', B: '2: 2:v2', C: '2:' }),
 }
 
 export const splitInHalf: FigureDemo = {
