@@ -24,7 +24,8 @@ async function startEngine({ closes }: { closes: boolean }): Promise<Dockerode> 
   server.on('upgrade', async (_, socket) => {
     socket.on('end', () => socket.destroy()).on('error', () => {})
     socket.write('HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n')
-    const child = spawn(exec.Cmd[0]!, exec.Cmd.slice(1))
+    // It gets a process group of its own, which one test kills.
+    const child = spawn(exec.Cmd[0]!, exec.Cmd.slice(1), { detached: true })
     socket.pipe(child.stdin)
     if (!exec.AttachStdin) child.stdin.end()
     // Each byte has a frame of its own, so that characters and the end mark arrive in parts.
@@ -53,7 +54,7 @@ describe.runIf(process.platform === 'linux').each([true, false])('the engine clo
   })
 
   it('a command ends if the shell around it is killed', async () => {
-    const result = await execInContainer(await startEngine({ closes }), 'node', ['sh', '-c', 'echo a; kill -9 $PPID'])
+    const result = await execInContainer(await startEngine({ closes }), 'node', ['sh', '-c', 'echo a; kill -9 0'])
     expect(result).toEqual({ exitCode: KILLED, stdout: 'a\n', stderr: '' })
   })
 })
