@@ -16,6 +16,8 @@ type Request = Parameters<Dial>[0]
 /** For a stream, the limit ends when the stream begins. Waiting for the end of a container is left to the caller. */
 export function createEngineClient(docker: Dockerode = createDockerClient()): Dockerode {
   const dial: Dial = docker.modem.dial.bind(docker.modem)
+  // After one request has run out of time, the clean-up should not take as long again for each of its own.
+  let seemsStuck = false
   docker.modem.dial = (request, callback = () => {}) => {
     const path = request.path.split('?')[0]!
     if (path.endsWith('/wait')) return dial(request, callback)
@@ -25,9 +27,17 @@ export function createEngineClient(docker: Dockerode = createDockerClient()): Do
     const answer = new Promise<Parameters<typeof callback>>((resolve) => {
       dial({ ...request, abortSignal }, (...result) => resolve(result))
     })
-    withinLimit(answer, limitOf(request), `The request "${request.method} ${path}" got no answer`).then(
-      (result) => callback(...result),
+    withinLimit(
+      answer,
+      seemsStuck ? PING_TIMEOUT_MS : limitOf(request),
+      `The request "${request.method} ${path}" got no answer`,
+    ).then(
+      (result) => {
+        seemsStuck = false
+        callback(...result)
+      },
       (error: Error) => {
+        seemsStuck = true
         cancel.abort()
         callback(error, null)
       },

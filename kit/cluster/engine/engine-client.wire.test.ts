@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import Dockerode from 'dockerode'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createEngineClient } from './engine-client.ts'
+import { obstacleToInstalling, refusalOf } from './ensure-docker-engine.ts'
 
 /** An engine that answers only when the test does. Timers stand still. */
 async function silentEngine() {
@@ -32,6 +33,19 @@ it('gives up on a request without an answer, names it, and closes its connection
   vi.advanceTimersByTime(120_000)
   await refused
   await closed
+
+  const next = expect(docker.info()).rejects.toThrow('got no answer within 20 seconds')
+  vi.advanceTimersByTime(20_000)
+  await next
+})
+
+it('takes an engine that does not answer a ping for stuck, so that no second one is started', async () => {
+  const { docker, nextRequest } = await silentEngine()
+  const refusal = refusalOf(docker)
+  await nextRequest()
+  vi.advanceTimersByTime(20_000)
+  expect(await refusal).toBe('stuck')
+  expect(await obstacleToInstalling('stuck')).toContain('Restart the engine')
 })
 
 it('lets a container and a stream of events run for as long as they like', async () => {

@@ -8,6 +8,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, openSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
+import { TimeLimitError } from '../images/time-limit.ts'
 import { createEngineClient } from './engine-client.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
 import { followLegacyFirewall } from './iptables-backend.ts'
@@ -52,6 +53,7 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
     return `The Docker context "${context}" does not exist. "docker context ls" lists the contexts: choose one with "docker context use", or correct DOCKER_CONTEXT.`
   }
   if (refusal === 'forbidden') return howToGetPermission(DOCKER_HOST, process.platform)
+  if (refusal === 'stuck') return 'Restart the engine, or the product that runs it, such as Docker Desktop.'
   if (DOCKER_HOST) {
     return `DOCKER_HOST or your Docker context names ${DOCKER_HOST}: start that engine, or choose another one ("docker context ls" lists them).`
   }
@@ -104,9 +106,10 @@ async function untilItAnswers(docker: Dockerode): Promise<void> {
   }
 }
 
-export type EngineRefusal = 'silent' | 'forbidden'
+export type EngineRefusal = 'silent' | 'stuck' | 'forbidden'
 
 const REFUSALS: Readonly<Record<EngineRefusal, string>> = {
+  stuck: 'The Docker engine is there, but does not answer.',
   silent: 'No Docker engine answers.',
   forbidden: 'Your user has no permission to use the Docker engine.',
 }
@@ -115,6 +118,9 @@ const REFUSALS: Readonly<Record<EngineRefusal, string>> = {
 export async function refusalOf(docker: Dockerode): Promise<EngineRefusal | undefined> {
   return docker.ping().then(
     () => undefined,
-    ({ code }: NodeJS.ErrnoException) => (code === 'EACCES' || code === 'EPERM' ? 'forbidden' : 'silent'),
+    (error: NodeJS.ErrnoException) => {
+      if (error.code === 'EACCES' || error.code === 'EPERM') return 'forbidden'
+      return error instanceof TimeLimitError ? 'stuck' : 'silent'
+    },
   )
 }

@@ -2,8 +2,12 @@
 
 const ADVICE = 'The Docker engine may be stuck or overloaded. Restart it, and try again.'
 
+export class TimeLimitError extends Error {
+  override readonly name = 'TimeLimitError'
+}
+
 /**
- * Rejects if the work takes too long. The work is not stopped: that is up to the caller.
+ * Rejects with a `TimeLimitError` if the work takes too long. The work is not stopped: that is up to the caller.
  *
  * @param failure the beginning of the error's sentence: "The container x did not start"
  */
@@ -11,7 +15,7 @@ export async function withinLimit<T>(work: Promise<T>, limitMs: number, failure:
   let timer: NodeJS.Timeout | undefined
   const tooLate = new Promise<never>((_, reject) => {
     timer = setTimeout(
-      () => reject(new Error(`${failure} within ${limitMs / 1000} seconds. ${advice}`.trim())),
+      () => reject(new TimeLimitError(`${failure} within ${limitMs / 1000} seconds. ${advice}`.trim())),
       limitMs,
     )
   })

@@ -5,7 +5,7 @@
  * Ids are reused after a crash or a reboot. So a process of `state.json` is only ended when it is certainly ours: it
  * listens on the control socket, or its command line names this cluster's directory.
  */
-import { rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
@@ -30,6 +30,8 @@ export interface TearDownReport {
   readonly sameNameElsewhere?: string | undefined
   /** The address of the engine of the last start, if containers may be left there. */
   readonly unreachedEngine?: string | undefined
+  /** Whether the engine of this terminal answers. */
+  readonly hasEngine: boolean
 }
 
 /** Stops a running cluster and cleans up after a crashed one. */
@@ -41,6 +43,8 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
     if (isAlive(running.supervisorPid)) signal(running.supervisorPid, 'SIGKILL')
     await untilGone([running.supervisorPid], KILLED_GRACE_MS)
   }
+  // A supervisor removes this file last, and only if it has removed the containers from its own engine.
+  const hasCleanedUp = running !== undefined && !existsSync(directory.stateFile)
   const processes = await killLeftoverProcesses(directory)
   const docker = createEngineClient()
   const withDocker = await answers(docker)
@@ -48,14 +52,14 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
   rmSync(directory.stateFile, { force: true })
   recordFailure(directory, undefined)
   const lastEngine = lastStartOf(directory)?.engine
-  // A supervisor removes the containers from its own engine.
-  const isReached = running || containers > 0 || (withDocker && lastEngine === engineAddress())
+  const isReached = hasCleanedUp || containers > 0 || (withDocker && lastEngine === engineAddress())
   // A host container that shut down normally has already removed the containers and Secrets.
   if (isReached || !lastEngine) await removePodSecrets(docker, directory, containers > 0)
   return {
     found: running ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',
     sameNameElsewhere: withDocker ? await ownerElsewhere(docker, directory) : undefined,
     unreachedEngine: isReached ? undefined : lastEngine,
+    hasEngine: withDocker,
   }
 }
 

@@ -7,6 +7,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundle } from '#loading/bundle.mjs'
 import { clusterDirectory, createDirectories, writeJsonFile } from '../data/cluster-directory.ts'
+import { recordStart } from '../data/last-start.ts'
 import { tearDown } from '../operations/teardown.ts'
 import { openControlSocket } from './control-socket.ts'
 import { orphanedComponents, runningState } from './running-state.ts'
@@ -62,6 +63,15 @@ it('a supervisor is asked to stop through its socket', async () => {
   const { directory, supervisor } = clusterWith([], socket!.path)
   expect(await tearDown(directory)).toMatchObject({ found: 'running' })
   expect(onStop).toHaveBeenCalledOnce()
+})
+
+it('containers count as left if the supervisor is killed and the engine does not answer', async () => {
+  const socket = await openControlSocket(() => void supervisor.kill('SIGKILL'))
+  onTestFinished(() => socket!.close())
+  const { directory, supervisor } = clusterWith([], socket!.path)
+  const engine = process.env.DOCKER_HOST!
+  recordStart(directory, engine)
+  expect(await tearDown(directory)).toMatchObject({ found: 'running', unreachedEngine: engine })
 })
 
 it.runIf(process.getuid)('only the owner may use the socket of a supervisor, whatever the umask', async () => {

@@ -56,6 +56,7 @@ describeWith(['docker'], 'two folders with a cluster of the same name', () => {
 
     expect(await tearDown(clusterDirectory(name, folders[1]))).toEqual({
       found: 'leftovers',
+      hasEngine: true,
       sameNameElsewhere: clusterDirectory(name, folders[0]).root,
     })
     expect(await containers()).toEqual([`bm-${name}-node-1`])

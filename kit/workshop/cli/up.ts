@@ -128,9 +128,15 @@ async function bootDetached(flags: UpFlags): Promise<number> {
   console.log('Starting in the background …')
   const progress = createProgressLine(process.stdout)
   const follow = setInterval(() => progress.show(tail(logFile, 1)), FOLLOW_EVERY_MS)
-  const result = await runDetached(process.argv[1]!, args, logFile, flags.name)
-  clearInterval(follow)
-  progress.clear()
+  const endProgress = () => {
+    clearInterval(follow)
+    progress.clear()
+  }
+  const result = await runDetached(process.argv[1]!, args, logFile, flags.name, (failure) => {
+    endProgress()
+    console.error(`\n${failure}`)
+  })
+  endProgress()
   if (result.kind === 'interrupted') return 130
   if (result.kind === 'ended') {
     console.error(
@@ -140,7 +146,6 @@ async function bootDetached(flags: UpFlags): Promise<number> {
   }
   const { report } = result
   if (report.ready) sayHowToUse(directory, flags, report.outcome)
-  else console.error(`\n${report.failure}`)
   return report.ready ? 0 : 1
 }
 

@@ -24,7 +24,7 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   if (await runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
   const start = `"${startCommand(directory)}"`
-  const { found, sameNameElsewhere, unreachedEngine } = await tearDown(directory)
+  const { found, sameNameElsewhere, unreachedEngine, hasEngine } = await tearDown(directory)
   const said = {
     running:
       `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it. ` +
@@ -42,6 +42,7 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   if (sameNameElsewhere === '?' || (sameNameElsewhere && !isGone(sameNameElsewhere)))
     console.log(`Another cluster of this name was not stopped. It belongs to ${sameNameElsewhere}: stop it there.`)
   // A cluster with simulated pods needs no engine.
+  if (!hasEngine) return
   for (const leftover of await findLeftovers(createEngineClient(), clusterDirectories()).catch(() => [])) {
     if ([directory.root, sameNameElsewhere].includes(leftover.folder)) console.log(describeLeftover(leftover))
   }

@@ -20,12 +20,16 @@ export type DetachedResult =
   /** It ended without a report; its log says why. */
   | { readonly kind: 'ended' }
 
-/** @param program the file to run, with these arguments */
+/**
+ * @param program the file to run, with these arguments
+ * @param sayFailure is called before the clean-up, which takes minutes if the engine is stuck
+ */
 export async function runDetached(
   program: string,
   args: readonly string[],
   logFile: string,
   clusterName: string,
+  sayFailure: (failure: string) => void,
 ): Promise<DetachedResult> {
   const log = openSync(logFile, 'w')
   const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
@@ -55,6 +59,7 @@ export async function runDetached(
     child.unref()
     return { kind: 'report', report }
   }
+  if (report && !report.ready && !interrupted) sayFailure(report.failure)
   // It is cleaning up. The next start must not find anything of this cluster.
   await ended(child)
   if (interrupted) return { kind: 'interrupted' }
