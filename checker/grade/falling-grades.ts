@@ -68,8 +68,8 @@ const MAX_LISTED = 5
 /** Also adds the grades that are not held back to the history. */
 export function compareWithHistory(history: History, run: GradedRun, decided: Decisions): Compared {
   const { steps, grades, uploads } = run
-  const same = history.assignments.find((each) => each.steps.join() === steps.join())
-  const earlier = same ?? findRelated(history.assignments, steps)
+  const earlier = findEarlier(history.assignments, run)
+  const same = earlier?.steps.length === steps.length ? earlier : undefined
   const writtenOf = (id: string) => earlier?.grades.get(id) ?? history.inherited.get(id)
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
@@ -98,8 +98,9 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   history.runs++
   const vanished = [...(same?.grades.keys() ?? [])].filter((id) => !uploads.has(id))
   if (losses.length > 0) return { decisions, vanished }
-  const assignment = same ?? { steps, grades: new Map<string, WrittenGrade>() }
-  if (!same) history.assignments.push(assignment)
+  const isPart = earlier !== undefined && earlier.steps.length > steps.length && earlier.setup?.file === run.setup.file
+  const assignment: WrittenAssignment = same ?? { steps, isPart, grades: new Map() }
+  history.assignments = [...history.assignments.filter((each) => each.steps.join() !== steps.join()), assignment]
   const inDoubt = new Set(grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0))
   // A new line about a student who is held back has changed no grade yet, and may be from the wrong file.
   const isApplied = (line: string) =>
@@ -115,13 +116,14 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   return { decisions, vanished }
 }
 
-/** The assignment that these steps are a part of, or that they add to. A table of several assignments has none. */
-function findRelated(all: readonly WrittenAssignment[], steps: readonly string[]): WrittenAssignment | undefined {
-  const bySize = all.toSorted((a, b) => a.steps.length - b.steps.length)
-  const whole = bySize.find((each) => includesAll(each.steps, steps))
-  const parts = bySize.filter((each) => includesAll(steps, each.steps))
-  const largest = parts.at(-1)
-  return whole ?? (parts.every((each) => includesAll(largest!.steps, each.steps)) ? largest : undefined)
+/** The assignment that has these steps, that they are a part of, or that they add to. A table of several has none. */
+function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: GradedRun): WrittenAssignment | undefined {
+  const wider = all.filter((each) => includesAll(each.steps, steps))
+  const exact = wider.find((each) => each.steps.length === steps.length && !each.isPart)
+  // Several assignments can share a step.
+  const whole = exact ?? wider.findLast((each) => each.setup?.file === setup.file) ?? wider.at(-1)
+  const parts = all.filter((each) => includesAll(steps, each.steps))
+  return whole ?? parts.find((largest) => parts.every((each) => includesAll(largest.steps, each.steps)))
 }
 
 /** The decisions and options that the earlier run had, and that the instructor has not deleted from their file. */
@@ -218,7 +220,9 @@ function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decis
   if (before.name === '' || then.question || late.question || then.kept === late.kept) return changes
   const what = `The late days were ${then.days}, and now are ${late.days}`
   const hasLostTime = seen !== undefined && written.times.submitted !== undefined && grade.submitted === undefined
-  const ofCode = rows.every(hasSameCode) ? 'time' : age > 0 ? undefined : 'order'
+  // An added step can make a late attempt count.
+  const hasNewSteps = Object.keys(now.steps).some((step) => !before.steps[step])
+  const ofCode = rows.every(hasSameCode) ? 'time' : age > 0 || hasNewSteps ? undefined : 'order'
   const cause = hasLostTime ? 'roster' : matters(then.kept, late.kept) && (slip ?? ofCode)
   return cause ? [...changes, changeOf(cause, what, `late_days: ${then.days}`)] : changes
 }

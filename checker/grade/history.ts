@@ -13,7 +13,8 @@ import { openStore, readStored, writeWhole } from './store.ts'
 export interface History {
   /** The number of runs so far. */
   runs: number
-  readonly assignments: WrittenAssignment[]
+  /** The one that was graded last is the last. */
+  assignments: readonly WrittenAssignment[]
   /** The results of a release that kept no history, by student. */
   readonly inherited: Map<string, WrittenGrade>
   /** By student, in the order in which runs have met them. */
@@ -27,6 +28,8 @@ export interface History {
 export interface WrittenAssignment {
   /** Without the rows of hidden tests. */
   readonly steps: readonly string[]
+  /** True if these are only some steps of another assignment, which were graded again. */
+  readonly isPart: boolean
   setup?: Setup & { readonly run: number }
   readonly grades: Map<string, WrittenGrade>
 }

@@ -140,10 +140,11 @@ async function grade(assignment: Assignment, variation?: Variation): Promise<(nu
     ]
     await run(put(file, [...subject, ...decisions].join('\n')), ...oneStep)
   } else {
+    const plainFile = told.command === 'options' ? file : 'only-decisions.yaml'
     const options = [
       ...(column ? ['--column', column] : []),
       ...(hasHiddenTests ? ['--hidden', join(place, 'hidden')] : []),
-      ...(variation === 'forgets the decisions' ? [] : ['--overrides', put(file, decisions.join('\n'))]),
+      ...(variation === 'forgets the decisions' ? [] : ['--overrides', put(plainFile, decisions.join('\n'))]),
     ]
     if (oneStep.length > 0) {
       await run(...paths, ...options.slice(column ? 2 : 0), '--roster', gradebook, ...oneStep)
