@@ -70,56 +70,79 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   const { steps, grades, uploads } = run
   const earlier = findEarlier(history.assignments, run)
   const same = earlier?.steps.length === steps.length ? earlier : undefined
-  const writtenOf = (id: string) => earlier?.grades.get(id) ?? history.inherited.get(id)
+  const vanished = [...(same?.grades.keys() ?? [])].filter((id) => !uploads.has(id))
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
+  // A lost option can explain all other changes, so it is asked first.
   const losses = earlier ? findLosses(earlier, run).filter(isOpen) : []
-  const newLines = run.setup.lines
-  const oldLines = earlier?.setup?.lines ?? newLines
-  const edited = [...oldLines, ...newLines].filter((line) => oldLines.includes(line) !== newLines.includes(line))
-  // The instructor has given these students other uploads.
-  const isReassigned = (id: string) =>
-    edited.some((line) => /^(owners|groups): /.test(line) && line.endsWith(`: ${id}`))
+  if (losses.length > 0) {
+    const questions = losses.map(({ text, token }) => ({ text, lines: [acceptance([token])], isAboutClass: true }))
+    return { decisions: { ...decided, held: new Map(grades.map(({ id }) => [id, questions])) }, vanished }
+  }
+
+  const reassigned = findReassigned(earlier?.setup ?? run.setup, run.setup)
   const changes = grades
-    .filter(({ id }) => !isReassigned(id))
+    .filter(({ id, status }) => status === 'graded' && !reassigned.some((line) => line.endsWith(`: ${id}`)))
     .flatMap((grade) => {
-      const written = writtenOf(grade.id)
       // The grades of other steps may be from another week, so a rise since then says nothing.
       const seen = same?.grades.has(grade.id) ? history.uploads.get(grade.id) : undefined
-      return written && grade.status === 'graded' ? findChanges(grade, written, { run, decisions: decided, seen }) : []
+      const context = { run, decisions: decided, seen }
+      return findWritten(history, earlier, grade.id).flatMap((written) => findChanges(grade, written, context))
     })
-    .filter(isOpen)
-  const aboutClass = losses.map(({ text, token }) => ({ text, lines: [acceptance([token])], isAboutClass: true }))
-  // A lost option can explain all other changes, so it is asked first.
-  const questionsOf = losses.length > 0 ? () => aboutClass : questionsAboutChanges(changes, grades, decided)
-  const held = new Map(grades.map(({ id }) => [id, questionsOf(id)]))
-  const decisions = { ...decided, held }
+  const questionsOf = questionsAboutChanges(changes.filter(isOpen), grades, decided)
+  const decisions = { ...decided, held: new Map(grades.map(({ id }) => [id, questionsOf(id)])) }
+  record(history, run, decisions, earlier)
+  return { decisions, vanished }
+}
 
+function record(history: History, run: GradedRun, decisions: Decisions, earlier: WrittenAssignment | undefined): void {
+  const { steps, setup, grades, uploads, kit, hiddenTests } = run
   history.runs++
-  const vanished = [...(same?.grades.keys() ?? [])].filter((id) => !uploads.has(id))
-  if (losses.length > 0) return { decisions, vanished }
-  const isPart = earlier !== undefined && earlier.steps.length > steps.length && earlier.setup?.file === run.setup.file
-  const assignment: WrittenAssignment = same ?? { steps, isPart, grades: new Map() }
+  const isPart = earlier !== undefined && earlier.steps.length > steps.length && earlier.setup?.file === setup.file
+  const partOf = isPart ? (earlier.partOf ?? earlier.steps.join()) : undefined
+  const assignment: WrittenAssignment =
+    earlier?.steps.length === steps.length ? earlier : { steps, partOf, grades: new Map() }
   history.assignments = [...history.assignments.filter((each) => each.steps.join() !== steps.join()), assignment]
-  const inDoubt = new Set(grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0))
-  // A new line about a student who is held back has changed no grade yet, and may be from the wrong file.
-  const isApplied = (line: string) =>
-    assignment.setup?.lines.includes(line) || ![...inDoubt].some(({ id }) => line.startsWith(`students: ${id}: `))
-  const lines = run.setup.lines.filter(isApplied)
-  if (!decided.reused?.length) assignment.setup = { ...run.setup, lines, run: history.runs }
-  for (const id of uploads.keys()) if (earlier?.grades.has(id)) assignment.grades.set(id, writtenOf(id)!)
-  const { kit, hiddenTests } = run
-  for (const grade of grades.filter((each) => each.status === 'graded' && !inDoubt.has(each))) {
+
+  // A student who is held back keeps the earlier grade here, so that the next run asks again.
+  for (const [id, written] of earlier?.grades ?? []) if (uploads.has(id)) assignment.grades.set(id, written)
+  const held = grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0)
+  for (const grade of grades.filter((each) => each.status === 'graded' && !held.includes(each))) {
     const upload = uploads.get(grade.id)!
     assignment.grades.set(grade.id, { run: history.runs, kit, hiddenTests, upload, ...resultsOf(grade) })
   }
-  return { decisions, vanished }
+
+  // Decisions that have changed no grade yet may be from the wrong file.
+  if (decisions.reused?.some(({ student }) => student === undefined)) return
+  const isApplied = (line: string) =>
+    assignment.setup?.lines.includes(line) || !held.some(({ id }) => line.startsWith(`students: ${id}: `))
+  assignment.setup = { ...setup, lines: setup.lines.filter(isApplied), run: history.runs }
+}
+
+/** The latest result for each row: from the whole assignment, or from a later run with only some of its steps. */
+function findWritten(history: History, assignment: WrittenAssignment | undefined, id: string): WrittenGrade[] {
+  const whole = assignment?.grades.get(id) ?? history.inherited.get(id)
+  const later = history.assignments
+    .filter(({ partOf }) => partOf !== undefined && partOf === assignment?.steps.join())
+    .flatMap(({ grades }) => grades.get(id) ?? [])
+    .filter(({ run }) => run > (whole?.run ?? 0))
+  const all = [...(whole ? [whole] : []), ...later]
+  return all.map((written, at) => {
+    const isLatest = ([row]: [string, unknown]) => !all.slice(at + 1).some(({ rows }) => row in rows)
+    return { ...written, rows: Object.fromEntries(Object.entries(written.rows).filter(isLatest)) }
+  })
+}
+
+/** The edited lines that give a student other uploads. Each ends with the student's id. */
+function findReassigned(before: Setup, now: Setup): string[] {
+  const lines = [...before.lines, ...now.lines].filter((line) => /^(owners|groups): /.test(line))
+  return lines.filter((line) => before.lines.includes(line) !== now.lines.includes(line))
 }
 
 /** The assignment that has these steps, that they are a part of, or that they add to. A table of several has none. */
 function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: GradedRun): WrittenAssignment | undefined {
   const wider = all.filter((each) => includesAll(each.steps, steps))
-  const exact = wider.find((each) => each.steps.length === steps.length && !each.isPart)
+  const exact = wider.find((each) => each.steps.length === steps.length && each.partOf === undefined)
   // Several assignments can share a step.
   const whole = exact ?? wider.findLast((each) => each.setup?.file === setup.file) ?? wider.at(-1)
   const parts = all.filter((each) => includesAll(steps, each.steps))

@@ -28,8 +28,8 @@ export interface History {
 export interface WrittenAssignment {
   /** Without the rows of hidden tests. */
   readonly steps: readonly string[]
-  /** True if these are only some steps of another assignment, which were graded again. */
-  readonly isPart: boolean
+  /** If only these steps of another assignment were graded again: all its steps, with commas between them. */
+  readonly partOf?: string | undefined
   setup?: Setup & { readonly run: number }
   readonly grades: Map<string, WrittenGrade>
 }

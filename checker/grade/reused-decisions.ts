@@ -33,6 +33,8 @@ export interface Reuse {
   readonly reused: readonly ReusedDecision[]
   /** The steps to which this value was applied, if the record has it. */
   appliedTo(decision: Pick<ReusedDecision, 'student' | 'field'>, value: unknown): readonly string[] | undefined
+  /** Another file whose latest runs had these steps, if this one's had not. */
+  readonly otherFile: string | undefined
   /** Records the other decisions as applied. A run that grades nothing does not call it. */
   remember(): void
 }
@@ -75,8 +77,14 @@ export function findReused(folder: string, { steps, file, decisions, column }: A
     else apply(key, before, { field: `The column "${column.name}"`, isColumn: true })
   }
   if (reused.length === 0) applied[runsKey] = [...new Set([steps.join(), ...latestRuns])].slice(0, 2)
+  const files = Object.keys(applied)
+    .map((key) => JSON.parse(key) as string[])
+    .filter(
+      (key) => key[1] === 'latest runs' && key[0] !== file && applied[JSON.stringify(key)]!.includes(steps.join()),
+    )
   return {
     reused,
+    otherFile: isReturn ? undefined : files.at(-1)?.[0],
     appliedTo: (decision, value) => applied[JSON.stringify([decision, value])],
     remember: () => writeWhole(record, `${JSON.stringify(applied, null, 2)}\n`),
   }

@@ -149,8 +149,13 @@ export async function main(
     const binding = { history, uploads, appliedTo: task.reuse?.appliedTo }
     // A repeated run does not know the whole assignment, so its answers name no upload.
     const decisions = seed === undefined ? bindAnswers(task.decisions, all, binding) : task.decisions
-    // Judging replaces the results that a new history has inherited.
-    if (out && history.runs === 0 && history.inherited.size > 0) writeHistory(out, history)
+    if (out && history.inherited.size > 0 && !history.assignments.some((each) => each.steps.join() === steps.join())) {
+      // A release without a history may have graded these steps, and judging replaces its results.
+      const setup = task.otherSetup()
+      if (setup)
+        history.assignments = [...history.assignments, { steps, setup: { ...setup, run: 0 }, grades: new Map() }]
+      writeHistory(out, history)
+    }
     const progress = (message: string) => {
       progressLine.clear()
       console.error(plainText(message).replaceAll('\n', ' '))

@@ -52,6 +52,8 @@ export interface Task {
   /** Undefined without a folder of results. */
   readonly reuse: Reuse | undefined
   readonly setup: Setup
+  /** That of an earlier run with another file, for a folder whose history does not have these steps. */
+  readonly otherSetup: () => Setup | undefined
 }
 
 export async function readTask(values: Flags, grader: Grader | undefined): Promise<Task> {
@@ -89,6 +91,12 @@ export async function readTask(values: Flags, grader: Grader | undefined): Promi
       'With --star-bonus, these steps have no maximum, because all have a ★. Leave out --star-bonus.',
     )
   }
+  const otherSetup = () => {
+    const overrides = reuse?.otherFile
+    if (overrides === undefined || !existsSync(overrides)) return undefined
+    const decisions = readOrExplain(() => readDecisions(overrides))
+    return { ...setupOf({ ...values, overrides }, labs, decisions, undefined), options: [] }
+  }
   const answering = { ...answeringFor(values), basis: describeBasis(values, incidents ? steps : asked, decisions) }
   return {
     incidents,
@@ -106,6 +114,7 @@ export async function readTask(values: Flags, grader: Grader | undefined): Promi
     decisions,
     reuse,
     setup,
+    otherSetup,
   }
 }
 

@@ -138,6 +138,14 @@ describe('a grade that was written', () => {
     expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
   })
 
+  it('counts also if a run with only one step has written it', async () => {
+    annAndBob(WRONG, 1)
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    await run(`all.zip ${FLAGS}`)
+    await run(`all.zip 102.zip ${FLAGS.replace('3.3,3.4', '3.3')} --only 102`)
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
+  })
+
   it('falls with newer code, but not because a newer upload lacks a step', async () => {
     put('week.yaml', FILE)
     annAndBob(RIGHT, 1)
@@ -262,7 +270,8 @@ describe('a folder of version 1.0.0', () => {
     put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
     put('week.yaml', `due: 2026-01-01\n${LATE}\nstudents: { "101": { late_days: 2, extra: 1 } }`)
     const folder = JSON.parse(readFileSync(new URL('./results-9e4acb12.fixture.json', import.meta.url), 'utf8'))
-    for (const [name, content] of Object.entries(folder)) put(`results/${name}`, JSON.stringify(content))
+    for (const [name, content] of Object.entries(folder))
+      put(`results/${name}`, JSON.stringify(content).replaceAll('/course', process.cwd()))
     standIns = { ...STAND_INS, kit: 'new' }
   })
 
@@ -271,6 +280,7 @@ describe('a folder of version 1.0.0', () => {
   })
 
   it('protects its grades and decisions from the first run on', async () => {
+    expect(await run(`all.zip 102.zip ${FLAGS}`)).toEqual({ 101: '?', 102: '?' })
     expect(await run(`all.zip ${command}`)).toEqual({ 101: '13', 102: '?' })
     put('week.yaml', read('week.yaml').replace(', extra: 1', ''))
     download({ 'leeann_101_8_labs.zip': labs(codeOf('3.1'), 8) })
