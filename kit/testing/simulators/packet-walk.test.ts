@@ -26,6 +26,8 @@ describe('parsing a rule', () => {
   it('refuses unknown options, and names them', () => {
     expect(() => parseRule('-m geoip --country XX -j DROP')).toThrow('"-m geoip"')
     expect(() => parseRule('--tcp-flags SYN SYN -j DROP')).toThrow('"--tcp-flags"')
+    expect(() => parseRule('-p tcp --dport 80-j KUBE-EXT-A')).toThrow('Is a space missing in "80-j"?')
+    expect(() => parseRule('-m comment --comment web-j KUBE-EXT-A')).toThrow('Is a space missing in "web-j"?')
     expect(() => parseRule('-d 10.96.5.1/32 -j')).toThrow('This rule is incomplete')
   })
 })

@@ -48,12 +48,12 @@ function runtimeInShort({ sandboxes, containers }: RuntimePodStatus): string {
   const attempts = containers.map(
     (one) => attemptInShort(one) + (sandboxes.length > 1 ? ` in ${one.podSandboxId}` : ''),
   )
-  const all = [...sandboxes.map(({ id, state }) => `${id} ${state.replace('SANDBOX_', '')}`), ...attempts]
+  const all = [...sandboxes.map(({ id, state }) => `${id} ${state}`), ...attempts]
   return facts(all.length > 0 ? all : ['nothing in the runtime'])
 }
 
 function attemptInShort({ id, state, exitCode }: ContainerStatus): string {
-  return `${id} ${state === 'CONTAINER_EXITED' ? `EXITED with ${exitCode}` : state.replace('CONTAINER_', '')}`
+  return `${id} ${state}${state === 'CONTAINER_EXITED' ? ` with ${exitCode}` : ''}`
 }
 
 function statusInShort({ name, state, lastState, ready }: ApiContainerStatus): string {

@@ -1,6 +1,8 @@
 /** The words of an iptables rule. Any white space separates them, and a quoted word may hold spaces. */
 
 const WORD = /"((?:[^"\\]|\\.)*)"|(\S+)/g
+/** A value, and an option without a space before it: `80-j`, `tcp--dport`. */
+const GLUED_OPTION = /^\S*[^\s-](-[a-z]|--[a-z-]+)$/
 const MAX_MARK = 0xffff_ffff
 
 /** The same rule, with one space between its words, and none around them. */
@@ -64,7 +66,9 @@ export class RuleWords {
 
   /** For a spelling that iptables may know. */
   unknown(what: string, instead?: string): Error {
-    const advice = instead ? `\nWrite ${instead}.` : ''
+    const glued = this.#words.slice(0, this.#position).findLast((word) => GLUED_OPTION.test(word))
+    const question = glued ? `\nIs a space missing in "${glued}"?` : ''
+    const advice = instead ? `\nWrite ${instead}.` : question
     return new Error(`The packet simulator does not know "${what}" in this rule: ${this.#text}${advice}`)
   }
 }
