@@ -24,3 +24,11 @@ it.each([
 ])('has no note for %s', (text) => {
   expect(notesAbout(text)).toEqual([])
 })
+
+it.each([
+  ["import type { objectKey } from '#kit/api/objects.ts'\nobjectKey({})", 'without the word `type`'],
+  ["type State = 'IS_UP' | 'IS_DOWN'\nexport const up = (a: State) => a === 'UP'", "values are 'IS_UP', 'IS_DOWN'."],
+  ["type State = 'A' | 'B'\nexport function up(a: State) { switch (a) { case 'a': } }", "values are 'A', 'B'."],
+])('says what to write instead of %s', (text, note) => {
+  expect(notesAbout(text)).toEqual([expect.stringContaining(note)])
+})

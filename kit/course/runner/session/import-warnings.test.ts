@@ -40,3 +40,13 @@ it('warns of a change to given code without Git, but not of other line ends', ()
   expect(warningsAfter('export const a = 1\r\n')).toEqual([])
   expect(warningsAfter('export const a = 2\n')).toEqual([expect.stringContaining(`You have changed ${OURS}.`)])
 })
+
+it.each([
+  ["const _ = require('lodash') // require('in a comment')", 'imports lodash, which can cost points'],
+  ["import { a } from '../../../../solutions/03-scheduler/fit-error.ts'", "Import '../fit-error.ts' instead."],
+])('warns of %s', (text, warning) => {
+  const root = mkdtempSync(join(tmpdir(), 'import-warnings-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  writeFiles(root, [['labs/03-scheduler/src/filters/own.ts', text]])
+  expect(importWarnings(root, lab)).toEqual([expect.stringContaining(warning)])
+})

@@ -2,8 +2,8 @@
  * Some imports, and changes to given code, work at home but not in the checker. A learner must hear of them before
  * handing in.
  */
-import { join } from 'node:path'
-import { parseSync } from 'oxc-parser'
+import { join, posix } from 'node:path'
+import { parseSync, Visitor } from 'oxc-parser'
 import { counted } from '#kit/counted.ts'
 import { mayImport } from '#loading/allowed-imports.ts'
 import { pathOfImport, withEndingOnDisk } from '#loading/component-sources.ts'
@@ -25,25 +25,46 @@ export function importWarnings(root: string, lab: Lab): string[] {
     const specifier = withEndingOnDisk(written, `${src}/${path}`, root)
     return mayImport(specifier, path, lab.name) && !added.has(pathOfImport(specifier, `${src}/${path}`))
   }
+  const advice = `Keep your helpers in TypeScript files in ${src}.`
   const refused = files.flatMap(([path, text]) =>
     loadedBy(text)
       .filter((specifier) => !worksInChecker(specifier, path))
-      .map((specifier) => `${path} imports ${specifier}`),
+      .map((specifier) => {
+        const own = ownFileFor(specifier, path, lab)
+        const instead = own ? `That is our solution. Import '${own}' instead.` : advice
+        return `${path} imports ${specifier}, which can cost points when you hand it in. ${instead}`
+      }),
   )
-  const advice = `Keep your helpers in TypeScript files in ${src}.`
-  const warnings = [...new Set(refused)].map((what) => `${what}, which can cost points when you hand it in. ${advice}`)
+  const warnings = [...new Set(refused)]
   const [changed, ...others] = changedGivenFiles(root, lab.name)
   if (!changed) return warnings
   const which = others.length > 0 ? `${changed} and ${counted(others.length, 'other file')}` : changed
   return [...warnings, `You have changed ${which}. Changes to given code are not graded, so undo them. ${advice}`]
 }
 
+/** If an editor has completed an import from the lab's solution: the path of the learner's own file of that name. */
+function ownFileFor(specifier: string, importer: string, lab: Lab): string | undefined {
+  const [, path] = specifier.split(`solutions/${lab.name}/`)
+  if (!path) return undefined
+  const relative = posix.relative(posix.dirname(importer), path)
+  return relative.startsWith('.') ? relative : `./${relative}`
+}
+
 /** The modules that a file loads when it runs. Imports of types do not count. */
 function loadedBy(text: string): string[] {
-  const { staticImports, staticExports, dynamicImports } = parseSync('file.ts', text).module
+  const parsed = parseSync('file.ts', text)
+  const { staticImports, staticExports, dynamicImports } = parsed.module
   const imports = staticImports.filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType))
   const exports = staticExports.flatMap(({ entries }) => entries).filter(({ isType }) => !isType)
-  return [...imports, ...exports, ...dynamicImports]
+  const required: { moduleRequest: { start: number; end: number } | undefined }[] = []
+  const visitor = new Visitor({
+    CallExpression({ callee, arguments: [moduleRequest] }) {
+      if (callee.type === 'Identifier' && callee.name === 'require') required.push({ moduleRequest })
+    },
+  })
+  // To walk the trees of all files would delay each report.
+  if (text.includes('require(')) visitor.visit(parsed.program)
+  return [...imports, ...exports, ...dynamicImports, ...required]
     .flatMap(({ moduleRequest }) => (moduleRequest ? text.slice(moduleRequest.start, moduleRequest.end) : []))
     .filter((request) => /^['"]/.test(request))
     .map((request) => request.slice(1, -1))
