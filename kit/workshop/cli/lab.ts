@@ -21,7 +21,7 @@ import { placesInChapters } from '#course/lessons/record-file.ts'
 import { remindOfNotes } from '#course/passes/reminder.ts'
 import { hasPassed, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { jsonReport } from '#course/runner/reports/json-report.ts'
-import { runLastReportedTest } from '#course/runner/session/chosen-tests.ts'
+import { runLastReportedTest, warnOfOtherDebuggers } from '#course/runner/session/chosen-tests.ts'
 import { importWarningLines } from '#course/runner/session/import-warnings.ts'
 import { runLabOnce } from '#course/runner/session/lab-session.ts'
 import { judgeAll, printOverview, printShortPath } from '#course/runner/session/overview.ts'
@@ -81,6 +81,7 @@ export async function main(args: string[]): Promise<number> {
 
   const { lab, step } = /[/\\]|\.[a-z]+$/.test(word) ? selectByFile(labs, word) : select(labs, word)
   const steps = step ? [step] : courseSteps(lab)
+  if (IS_DEBUGGED) warnOfOtherDebuggers()
   if (IS_DEBUGGED && words === undefined) await runLastReportedTest(root, lab)
   if (watch) return exitCodeOf(await watchLab(root, lab, steps, words))
   let runner: LabRunner | undefined

@@ -69,10 +69,22 @@ export async function runLastReportedTest(root: string, lab: Lab): Promise<void>
   const { step: id, test } = readLastRun(root) ?? {}
   const step = lab.steps.find((each) => each.id === id)
   if (!step || test === undefined) return
-  const say = (text: string) => console.error(indent(['', ...wrap(text, pageWidth(process.stderr) - 4)], 2).join('\n'))
-  say(`The debugger begins with the test of the last report, in step ${step.id}: "${test}".`)
+  tell(`The run begins with the test of the last report, in step ${step.id}: "${test}".`)
   const runner = await createLabRunner([{ lab, steps: [step] }])
   await runner.run({ stepEnded() {} }, undefined, { texts: new Map(), titles: [test] })
   await runner.close()
-  say('That test has ended. All tests follow.')
+  tell('That test has ended. All tests follow.')
+}
+
+/** The debugger of VS Code sets this variable, and attaches to each thread. */
+export function warnOfOtherDebuggers(): void {
+  if (process.env.VSCODE_INSPECTOR_OPTIONS) return
+  tell(
+    'Your code runs in worker threads. `node inspect` does not attach to these, so it will not stop at your ' +
+      'breakpoints. Use a debugger that does, such as F5 in VS Code, or print with console.log.',
+  )
+}
+
+function tell(text: string): void {
+  console.error(indent(['', ...wrap(text, pageWidth(process.stderr) - 4)], 2).join('\n'))
 }
