@@ -7,7 +7,7 @@ import { type Lab, parseLab, readCatalog } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
 import type { Part } from '../outcomes/outcome.ts'
 import { choosePart, hintsOf } from './choose-hints.ts'
-import { type HintOptions, hintOffer, nextHint } from './hints.ts'
+import { type HintOptions, nextHint, openedHints } from './hints.ts'
 import { countOpened } from './opened-hints.ts'
 
 describe('the part that a hint is about', () => {
@@ -91,7 +91,7 @@ describe('npm run hint', () => {
     [{ '3.2': 'many' }, []],
   ])('keeps what a released version has shown for a whole step: %j', (shown, texts) => {
     store('hints.json', shown)
-    expect(textsIn(hintOffer(small.root, lab, lab.steps[1]!))).toEqual(texts)
+    expect(textsIn(openedHints(small.root, lab, lab.steps[1]!))).toEqual(texts)
   })
 
   it('keeps what a released version has shown for one part', () => {

@@ -15,15 +15,18 @@ import { countOpened, storeOpened } from './opened-hints.ts'
 
 /** The kit for a class has no solutions. */
 const HAS_SOLUTIONS = existsSync(join(import.meta.dirname, '..', '..', '..', 'workshop', 'cli', 'solution.ts'))
+const KEY = 'press h'
 
 export interface HintOptions {
   readonly again?: boolean
   /** The name of a part or the number of a stage, as the learner has typed it. */
   readonly part?: string | undefined
+  /** Under `--watch`, a key gives the next hint. */
+  readonly watching?: boolean
 }
 
 /** Returns the lines to print: all hints so far, and one more at the end. */
-export function nextHint(root: string, lab: Lab, step: Step, { again, part }: HintOptions = {}): string[] {
+export function nextHint(root: string, lab: Lab, step: Step, { again, part, watching }: HintOptions = {}): string[] {
   const paint = createPaint(wantsColours(process.stdout))
   const parts = readParts(root, lab, step)
   const isNamed = ({ symbol }: Pick<Part, 'symbol'>) => symbol === part || symbol.endsWith(`.${part}`)
@@ -41,30 +44,23 @@ export function nextHint(root: string, lab: Lab, step: Step, { again, part }: Hi
   const level = Math.min(again ? 1 : countOpened(root, hints) + 1, hints.texts.length)
   storeOpened(root, hints, level)
 
-  const left = hints.texts.length - level
-  const command = `npm run hint ${step.id}${part ? ` ${part}` : ''}`
+  const command = watching ? KEY : `npm run hint ${step.id}${part ? ` ${part}` : ''}`
   return [
     ...hintLines(hints, level, paint),
-    ...(left > 0
-      ? [`  ${paint.quiet(`Next hint (${left} left): `)}${paint.link(command)}`]
-      : noMoreHints(hints, paint)),
+    ...nextHintLines(hints, level, command, paint),
     `  ${paint.quiet(`Guide: `)}${paint.link(`npm run guide ${hints.step.id}`)}`,
     '',
   ]
 }
 
-/** Shows no new hint: only the hints so far, and how to get the next one. */
-export function hintOffer(root: string, lab: Lab, step: Step): string[] {
+/** The hints so far, without a new one. Empty if none is open yet. */
+export function openedHints(root: string, lab: Lab, step: Step): string[] {
   const paint = createPaint(wantsColours(process.stdout))
-  const parts = readParts(root, lab, step)
-  const symbol = choosePart(step, parts, readLastRun(root)?.faults[step.id])
-  if (symbol === undefined) return askForPart(step, parts, paint)
-
-  const hints = hintsOf(lab, step, symbol)
-  const level = countOpened(root, hints)
-  const next = hints.texts[level]?.level.toLowerCase()
-  const offer = `  Press ${paint.link('h')} again for hint ${level + 1} of ${hints.texts.length}: ${next}.`
-  return [...hintLines(hints, level, paint), ...(next ? [offer] : noMoreHints(hints, paint)), '']
+  const symbol = choosePart(step, readParts(root, lab, step), readLastRun(root)?.faults[step.id])
+  const hints = symbol === undefined ? undefined : hintsOf(lab, step, symbol)
+  const level = hints ? countOpened(root, hints) : 0
+  if (!hints || level === 0) return []
+  return [...hintLines(hints, level, paint), ...nextHintLines(hints, level, KEY, paint), '']
 }
 
 /** A method can be named without its class. The function of a whole component stands for its current stage. */
@@ -88,11 +84,19 @@ function askForPart(step: Step, parts: readonly Part[], paint: Paint): string[] 
   ]
 }
 
+function nextHintLines(hints: Hints, level: number, command: string, paint: Paint): string[] {
+  const left = hints.texts.length - level
+  if (left === 0) return noMoreHints(hints, paint)
+  return [`  ${paint.quiet(`Next hint (${left} left): `)}${paint.link(command)}`]
+}
+
 function noMoreHints({ step, symbol }: Hints, paint: Paint): string[] {
   const solution = step.whole
     ? `${paint.quiet('The solution of the whole step: ')}${paint.link(`npm run solution ${step.id}`)}`
     : `${paint.quiet('Its solution: ')}${paint.link(`npm run solution ${step.id} ${symbol}`)}`
-  return indent([paint.quiet(`There are no more hints for ${symbol}.`), ...(HAS_SOLUTIONS ? [solution] : [])], 2)
+  const another = `${paint.quiet('Hints for another function: ')}${paint.link(`npm run hint ${step.id} NAME`)}`
+  const onward = [...(HAS_SOLUTIONS ? [solution] : []), ...(!step.whole && step.hints.length > 1 ? [another] : [])]
+  return indent([paint.quiet(`There are no more hints for ${symbol}.`), ...onward], 2)
 }
 
 function hintLines({ step, symbol, texts }: Hints, shown: number, paint: Paint): string[] {

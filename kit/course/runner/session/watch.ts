@@ -10,7 +10,7 @@ import { inLearningOrder, stepAfter } from '../../core.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
 import { listFiles } from '../../stubs/stub-tree.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
-import { hintOffer, nextHint } from '../hints/hints.ts'
+import { nextHint, openedHints } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
 import { runLabOnce } from './lab-session.ts'
@@ -56,14 +56,14 @@ export async function watchLab(
   let loaded = fileTimes(root, lab)
   /** What a key has asked for while a run was going on. */
   let queued: (() => void) | undefined
-  /** The step whose next hint the key `h` gives when it is pressed once more: a slip of the finger must cost none. */
-  let offered: Step | undefined
+  /** A run clears the screen. So the first `h` after it brings back the open hints, before another one reveals more. */
+  let areHintsOnScreen = false
 
   const run = async () => {
     busy = true
     do {
       again = false
-      offered = undefined
+      areHintsOnScreen = false
       const times = fileTimes(root, lab)
       runner.filesChanged(changedFiles(loaded, times))
       loaded = times
@@ -113,8 +113,9 @@ export async function watchLab(
   }
   const hint = () => {
     const step = firstOpen(lab, outcomes) ?? steps[0]!
-    const lines = offered === step ? nextHint(root, lab, step) : hintOffer(root, lab, step)
-    offered = offered === step ? undefined : step
+    const opened = areHintsOnScreen ? [] : openedHints(root, lab, step)
+    const lines = opened.length > 0 ? opened : nextHint(root, lab, step, { watching: true })
+    areHintsOnScreen = true
     process.stdout.write(`\n${lines.join('\n')}\n`)
     printKeys()
   }
