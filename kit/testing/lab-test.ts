@@ -19,6 +19,11 @@ export interface TestTexts {
   readonly input?: string
   /** Where the rule comes from: `Raft §5.2`, `KEP-3866`, an upstream file or symbol. */
   readonly source: string
+  /**
+   * The symbol of a part. The test is about something that the guide leaves until that part is written. Until then, a
+   * failure counts as waiting, and blames nothing. The parts that fail it still get no ✔ and no credit.
+   */
+  readonly waitsFor?: string
   /** Milliseconds before the test is given up; only slow tests need it. */
   readonly timeoutMs?: number
   /**

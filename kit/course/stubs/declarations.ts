@@ -97,7 +97,7 @@ export function parseFile(path: string, source: string): ParsedFile {
 
 /** For a learner's file, in which a tag may stand anywhere and means nothing. */
 export function parseOwnFile(path: string, source: string): ParsedFile {
-  return parseFile(path, source.replace(/@(?=lab|written)/g, '_'))
+  return parseFile(path, source.replace(/@(?=lab|written|solution-only)/g, '_'))
 }
 
 /** The text of a declaration, without the indentation that its lines have in common. */

@@ -225,6 +225,29 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it.each([
+    [true, /^a pod whose back-off has ended.*Fault in\s*SchedulingQueue\.pop/s, 'pop'],
+    [false, /Begin with\s*SchedulingQueue\..*This is a guess/s, ''],
+  ])(
+    'names a function of a draft with several mistakes (site with solutions: %s)',
+    async (hasSolutions, report, name) => {
+      const path = 'labs/03-scheduler/src/queue.ts'
+      const draft = solutionText('03-scheduler/queue.ts')
+        .replace('this.#wakeDue(nowMs)', '')
+        .replace('this.#moves++', '')
+      const saved = `JSON.stringify({ text: ${JSON.stringify(draft)}, stub: kitLab.stubs['${path}'] })`
+      await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
+      await page.goto(addressOf('lab-3.1.html'))
+      await page.waitForSelector('.cm-content')
+      await page.evaluate(`kitLab.hasSolutions = ${hasSolutions}`)
+      await editor.run()
+      await editor.waitForText('.report', report)
+      await editor.waitForText('#hint', `for SchedulingQueue.${name}`)
+      await page.evaluate(`localStorage.removeItem('kit.file.${path}')`)
+      await page.goto(addressOf('lab-3.4.html'))
+    },
+  )
+
+  it.each([
     ['returns nothing', 'return undefined', true, 'your toleratesTaints'],
     ['does not end', 'while (true) {}', true, 'your toleratesTaints'],
     ['is wrong, on a site without solutions', 'return undefined', false, 'taints.ts'],

@@ -20,7 +20,7 @@ export interface JudgedTest extends Pick<NamedTest, 'file' | 'names'> {
   /** It begins with a heading. */
   readonly report: readonly Block[]
   /** What the mistake that this test finds does to a cluster. */
-  readonly harm?: Figure
+  readonly harm?: Figure | undefined
   /** The part at fault, which stands above the figure. */
   readonly found?: Block
   readonly hasPrinted: boolean

@@ -6,6 +6,7 @@
  */
 
 import { type Lab, quickTests, type Step } from '#course/catalog.ts'
+import type { Figure } from '#course/runner/demos/figure.ts'
 import { explainSyntax } from '#course/runner/outcomes/explain-syntax.ts'
 import {
   faultOf,
@@ -19,7 +20,7 @@ import {
 } from '#course/runner/outcomes/outcome.ts'
 import type { LabCode } from '#course/runner/parts/judged-code.ts'
 import { describeOtherFault, explainOtherFault } from '#course/runner/parts/other-fault.ts'
-import { findByTrials, type Trial } from '#course/runner/parts/trials.ts'
+import { findByTrials, findWithoutTrials, type Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import { type Block, failureBlocks, findingRows, passingBlocks } from '#course/runner/reports/failure-report.ts'
 import { summary } from '#course/runner/reports/lab-report.ts'
@@ -68,13 +69,21 @@ export interface VerdictSoFar {
 }
 
 export interface StepToExamine {
-  readonly solutions: Texts
+  /** Undefined if the site lacks them. No trials run then. */
+  readonly solutions: Texts | undefined
   /** The index of the test that the page shows. It may have chosen another one, to go with a demo. */
   readonly shown: number | undefined
+  /** The figure of that demo. */
+  readonly harm: Figure | undefined
 }
 
-/** What trials change of a verdict. `found` adds to the report about the test that fails. */
-export type ExaminedStep = Pick<JudgedStep, 'report' | 'passedParts' | 'fault' | 'shown'> & { readonly found: Block }
+/** What trials change of a verdict. */
+export interface ExaminedStep extends Pick<JudgedStep, 'report' | 'passedParts' | 'fault' | 'shown'> {
+  /** It adds to the report about the test that fails. */
+  readonly found: Block
+  /** The test to show, with the figure if that still belongs to it. Without it, the page keeps its test. */
+  readonly test?: JudgedTest | undefined
+}
 
 /** The limit of a test becomes hours, so that it does not time out during a pause. */
 const DEBUGGER_FACTOR = 1_000
@@ -112,18 +121,18 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   }
 
   const outcome = await withAllTests(withSyntaxError(verdict!.outcome), host)
-  host.listen(async ({ solutions: ours, shown }: StepToExamine): Promise<ExaminedStep> => {
-    const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown] }
-    const findings = await findByTrials(reported, {
-      ...codeOf(toRun, ours, host),
-      labParts,
-      run: (trial) => runTrial(toRun, quickTests(step), trial, host),
-    })
+  host.listen(async ({ solutions: ours, shown, harm }: StepToExamine): Promise<ExaminedStep> => {
+    const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown], harm }
+    const run = (trial: Trial) => runTrial(toRun, quickTests(step), trial, host)
+    const findings = ours
+      ? await findByTrials(reported, { ...codeOf(toRun, ours, host), labParts, run })
+      : findWithoutTrials(reported, code)
     const examined = { ...reported, ...findings }
-    const simpler = findings?.shown && outcome.tests.indexOf(findings.shown)
+    const test = shown === undefined ? undefined : (examined.shown as NamedTest)
     return {
       ...describeParts(examined),
-      shown: simpler ?? shown,
+      shown: test && outcome.tests.findIndex(({ title }) => title === test.title),
+      test: test && { ...judgeTest(outcome, test, WIDTH), harm: examined.harm },
       found: { rows: findingRows(examined, createPaint(true)) },
     }
   })

@@ -1,13 +1,14 @@
 /**
  * The gate for the marks of parts. It writes a step part by part, as a learner does, with the solution's code and with
  * mutants. Right code gets its ✔ at once and keeps it. Wrong code gets none, and no other part is blamed for it.
+ * In a draft with several wrong parts, each report names one of them.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { courseSteps, type Lab, quickTests, readCatalog, type Step } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
-import { judgeStep, passedParts, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
+import { awaitedPart, judgeStep, passedParts, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
 import { runPartTrials } from '#course/runner/parts/part-trials.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
@@ -20,6 +21,12 @@ import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
 
 const LIMIT_MS = 10_000 * timeoutFactor
+const MAX_WRONG_PARTS = 3
+
+interface WrongPart {
+  readonly symbol: string
+  readonly mutant: Mutant
+}
 
 const labs = labsToCheck(readCatalog())
 const { mutants } = readMutants(repositoryRoot, labs)
@@ -48,8 +55,8 @@ describe.each(sample('gate/part-marks', steps, ({ id }) => id))('step $id', { ti
     writeParts(lab, step, [])
   })
 
-  async function judge(written: readonly string[], mutant?: Mutant): Promise<StepOutcome> {
-    runner.filesChanged(writeParts(lab, step, written, mutant))
+  async function judge(written: readonly string[], wrong: readonly WrongPart[] = []): Promise<StepOutcome> {
+    runner.filesChanged(writeParts(lab, step, written, wrong))
     const runs: StepRun[] = []
     await runner.run({ stepEnded: (run) => runs.push(run) })
     const outcome = judgeStep(runs[0]!, () => readParts(tree.root, lab, step))
@@ -73,10 +80,23 @@ describe.each(sample('gate/part-marks', steps, ({ id }) => id))('step $id', { ti
 
   it.each(firstMutantOfEachPart(step, symbols))('names $symbol, with the mistake $mutant.name', async (wrong) => {
     const written = symbols.slice(0, symbols.indexOf(wrong.symbol) + 1)
-    const outcome = await judge(written, wrong.mutant)
+    const outcome = await judge(written, [wrong])
     expect(outcome.status).not.toBe('passed')
     expect(marked(outcome)).not.toContain(wrong.symbol)
-    expect(outcome.suspect?.part.symbol).toBe(wrong.symbol)
+    // If only tests with `waitsFor` find the mistake, the part is named once the awaited part is written.
+    const awaited = outcome.tests.flatMap((test) => awaitedPart(test, outcome.parts)?.symbol ?? [])
+    const last = Math.max(...awaited.map((symbol) => symbols.indexOf(symbol)))
+    const later = outcome.suspect || last < 0 ? outcome : await judge(symbols.slice(0, last + 1), [wrong])
+    expect(later.suspect?.part.symbol).toBe(wrong.symbol)
+  })
+
+  it.runIf(lab.core.steps.includes(step.id))('leads through a draft in which several parts are wrong', async () => {
+    let wrong = firstMutantOfEachPart(step, symbols).slice(0, MAX_WRONG_PARTS)
+    while (wrong.length > 1) {
+      const named = (await judge(symbols, wrong)).suspect?.part.symbol
+      expect(wrong.map(({ symbol }) => symbol)).toContain(named)
+      wrong = wrong.filter(({ symbol }) => symbol !== named)
+    }
   })
 })
 
@@ -85,11 +105,12 @@ function isPassed({ state }: { readonly state: string }): boolean {
 }
 
 /** Writes the step's files with these parts, and stubs for the others. Returns their paths. */
-function writeParts(lab: Lab, step: Step, written: readonly string[], mutant?: Mutant): string[] {
+function writeParts(lab: Lab, step: Step, written: readonly string[], wrong: readonly WrongPart[] = []): string[] {
   return step.files.map((path) => {
     const solution = `solutions/${lab.name}/${path}`
     const own = `labs/${lab.name}/src/${path}`
-    const source = mutant?.file === solution ? mutant.source : readFileSync(join(tree.root, solution), 'utf8')
+    const [first, ...more] = wrong.filter(({ mutant }) => mutant.file === solution)
+    const source = more.reduce(withWrongPart, first?.mutant.source ?? readFileSync(join(tree.root, solution), 'utf8'))
     const { text = '' } = generateStub(
       source,
       solution,
@@ -101,8 +122,16 @@ function writeParts(lab: Lab, step: Step, written: readonly string[], mutant?: M
   })
 }
 
+function withWrongPart(source: string, { symbol, mutant }: WrongPart): string {
+  const [right, wrong] = [source, mutant.source].map((text) => {
+    const { start, end } = parseFile(mutant.file, text).declarations.findLast((each) => each.symbol === symbol)!
+    return text.slice(start, end)
+  })
+  return source.replace(right!, () => wrong!)
+}
+
 /** Only mutants that change nothing but the body of one part, and come back. */
-function firstMutantOfEachPart(step: Step, symbols: readonly string[]): { symbol: string; mutant: Mutant }[] {
+function firstMutantOfEachPart(step: Step, symbols: readonly string[]): WrongPart[] {
   const changedIn = ({ file, source }: Mutant) => {
     const [original, changed] = [readFileSync(join(repositoryRoot, file), 'utf8'), source].map((text) => {
       const parsed = parseFile(file, text)

@@ -33,8 +33,13 @@ export function findHarm<Test>(
   return harms.find(({ test }) => test !== undefined) ?? harms[0]
 }
 
+/** Whether the figure is about the same situation as the test with this title. */
+export function belongsTo({ tests }: Figure, title: string): boolean {
+  return tests.some((words) => title.includes(words))
+}
+
 /** The sentence between a figure and a test that the figure does not name. Otherwise, it is empty. */
-export function warningAbout({ tests }: Figure, title: string): string {
-  if (tests.some((words) => title.includes(words))) return ''
+export function warningAbout(figure: Figure, title: string): string {
+  if (belongsTo(figure, title)) return ''
   return 'The test below checks another situation than the figure, so the two may show different faults.'
 }

@@ -4,6 +4,7 @@
  * A step that was not begun does not count as wrong. Its failures only say "not implemented yet", so its report lists
  * the parts to write.
  */
+import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { LOOP_LIMIT_MS, type LoopPlace } from '../../slips/loop-limit.ts'
@@ -120,15 +121,25 @@ export type StepStatus =
 /** What trials with the solution have shown: see `examine-parts.ts`. */
 export interface Findings {
   /** The written parts with which all tests pass. */
-  readonly confirmed?: readonly Part[]
+  readonly confirmed?: readonly Part[] | undefined
   /** The test fails with the learner's code of this part, and passes with the solution's. */
   readonly suspect?: { readonly part: Part; readonly test: TestOutcome } | undefined
   /** The trials could not tell which part is at fault. */
   readonly isUnclear?: boolean
   /** The fault is in one of these parts, which depend on each other. */
   readonly candidates?: readonly Part[]
-  /** A much simpler test than the one that was examined, which fails through the same parts. */
+  /** If no part is at fault for certain: where the learner should begin, and a sentence or two that say why. */
+  readonly start?: { readonly part: Part; readonly why: string } | undefined
+  /** Other parts seem to be wrong, too. The report is about the first one. */
+  readonly hasMoreFaults?: boolean | undefined
+  /** A plainer test than the one that was examined, which fails through the blamed parts. */
   readonly shown?: TestOutcome | undefined
+  /** `shown` comes from a trial. With all of the learner's code, that test fails in another way. */
+  readonly isFromTrial?: boolean
+  /** What the mistake does to a cluster. The trials take this figure away if they choose a test about something else. */
+  readonly harm?: Figure | undefined
+  /** In a half-written step: the names of the learner's own fields and variables that the suspect uses. */
+  readonly ownState?: string | undefined
   /** In a half-written step: a test that prints something once the solution stands in for the missing parts. */
   readonly printing?: TestOutcome | undefined
   /** Why a trial was given up: some code did not end in it. */
@@ -139,8 +150,6 @@ export interface StepOutcome extends StepRun, Findings {
   readonly status: StepStatus
   /** The test to show; only a `wrong` step has one. */
   readonly shown?: TestOutcome | undefined
-  /** What the mistake does to a cluster, if the step's demo shows that. */
-  readonly harm?: Figure | undefined
   /** For the report, if the step passes only with our code for the other steps. */
   readonly otherFault?: string
   /** How such a step has failed with all of the learner's code. */
@@ -154,10 +163,11 @@ export interface StepOutcome extends StepRun, Findings {
 export type FirstFailure = Pick<StepOutcome, 'shown' | 'problem'>
 
 /** A step passes when all its parts are written and all its tests pass. */
-export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]): StepOutcome {
+export function judgeStep(ran: StepRun, partsOf: (step: Step) => readonly Part[]): StepOutcome {
+  const parts = partsOf(ran.step)
+  const run = { ...ran, tests: ran.tests.map((test) => withWaiting(test, parts, ran.step)) }
   const failed = run.tests.filter((test) => test.state === 'failed')
   const passed = run.tests.filter((test) => test.state === 'passed')
-  const parts = partsOf(run.step)
   const unwritten = parts.filter((part) => !part.written)
   if (isNotBegun(parts)) return { ...run, status: 'not begun', parts }
   if (run.problem?.loop) return { ...run, status: 'broken', parts }
@@ -176,6 +186,19 @@ export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]
   if (wrong) return { ...run, status: 'wrong', parts, shown: wrong }
   if (run.problem && !readNotImplemented(run.problem)) return { ...run, status: 'broken', parts }
   return { ...run, status: 'begun', parts, shown: failed[0] }
+}
+
+/** The unwritten part before which this test must not blame anything: see `waitsFor` in `lab-test.ts`. */
+export function awaitedPart({ texts }: TestOutcome, parts: readonly Part[]): Part | undefined {
+  return parts.find(({ symbol, written }) => !written && symbol === texts?.waitsFor)
+}
+
+/** A test that fails before its time is treated like one that has reached the stub of the awaited part. */
+function withWaiting(test: TestOutcome, parts: readonly Part[], step: Step): TestOutcome {
+  const part = test.state === 'failed' && awaitedPart(test, parts)
+  if (!part) return test
+  const { name, message } = new NotImplemented(step.id, part.symbol, part.task, part.file)
+  return { ...test, failure: { name, message } }
 }
 
 /** Whether tests have run, and all of them have passed. */
@@ -217,20 +240,22 @@ export function passedParts({
 }
 
 /**
- * The symbol of the part that has an endless loop, or that the trials have found. Without trials, it is the only part
- * that the failing test has called. Null if there is a mistake in an unknown part, and undefined if there is none.
+ * The symbol of the part that has an endless loop, that the trials have found, or with which to begin. Before the trials,
+ * it is the only part that the failing test has called. Null if there is a mistake in an unknown part, and undefined if
+ * there is none.
  * In a whole component, it is the first stage that fails: `stage 2`.
  */
 export function faultOf(outcome: StepOutcome): string | null | undefined {
-  const { lab, status, suspect, isUnclear, shown, parts } = outcome
+  const { lab, status, suspect, start, isUnclear, shown, parts } = outcome
   const stage = /^Stage \d+(?= of )/.exec(shown?.title ?? '')?.[0]
   if (stage) return stage.toLowerCase()
   const loop = (outcome.problem ?? outcome.endlessTrial)?.loop
   if (loop) {
     const symbols = [...parts, ...lab.steps.flatMap(({ hints }) => hints)].map(({ symbol }) => symbol)
-    return symbols.find((symbol) => symbol === loop.symbol) ?? null
+    return symbols.find((symbol) => symbol === loop.symbol) ?? start?.part.symbol ?? null
   }
   if (suspect) return suspect.part.symbol
+  if (start) return start.part.symbol
   if (status !== 'wrong') return undefined
   if (isUnclear) return null
   const called = parts.filter(({ symbol, written }) => written && shown?.called?.includes(symbol))

@@ -7,6 +7,7 @@
  * failing test passes as soon as this one part is replaced, and still fails if all the others are.
  */
 import {
+  awaitedPart,
   type Findings,
   type Part,
   readNotImplemented,
@@ -45,12 +46,15 @@ export async function examineParts(
 /** Runs the tests that wait. While one fails, the learner's parts give way to the solution, from the last one on. */
 async function confirmInOrder({ parts, tests }: StepOutcome, runTrial: RunTrial): Promise<Findings> {
   const written = parts.filter((part) => part.written)
-  let failing: readonly TestOutcome[] = tests.filter(({ failure }) => readNotImplemented(failure))
+  const waiting = tests.filter(({ failure }) => readNotImplemented(failure))
+  let failing: readonly TestOutcome[] = waiting.filter((test) => !awaitedPart(test, parts))
+  // Without the tests that must not blame anything yet, this can find a fault, but cannot confirm a part.
+  const hasAllTests = failing.length === waiting.length
   let suspect: Findings['suspect']
   for (let count = written.length; count > 0; count--) {
     failing = await runTrial(written.slice(count), failing)
     const [test] = failing
-    if (!test) return { confirmed: written.slice(0, count), suspect }
+    if (!test) return { confirmed: hasAllTests ? written.slice(0, count) : [], suspect }
     suspect = { part: written[count - 1]!, test }
   }
   // If a test fails without any part of this step, the cause is elsewhere.

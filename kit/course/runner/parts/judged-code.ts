@@ -64,6 +64,13 @@ export function codeOfParts(code: LabCode, stepId: string, own: readonly Placed[
   return withOurParts(code, [...rest, ...tasksOfOtherSteps(code, stepId)])
 }
 
+/** Our code for all parts, amid everything else that the learner has in this file. Undefined if it cannot be mixed. */
+export function codeAroundParts(code: LabCode, stepId: string, file: string): LabTexts | undefined {
+  const texts = codeOfParts(code, stepId, [])
+  const mixed = mix(code, file, keptIn(code, file, []))
+  return texts && mixed !== undefined ? new Map(texts).set(file, mixed) : undefined
+}
+
 /**
  * The files that a sandbox needs besides the learner's, or in their place. Our code for `queue.ts` lies beside that
  * file, as `queue.ours.ts`, so that the learner's lines stay where they are.
@@ -113,6 +120,16 @@ export function isPresent(code: LabCode, part: Placed): boolean {
   if (!declared) return false
   const owner = part.symbol.split('.')[0]!
   return declared.includes(owner) ? declared.includes(part.symbol) : publicNames(code.read(part.file)).includes(owner)
+}
+
+/** Whether our file exports this part, and the learner's file does not. */
+export function lacksExport(code: LabCode, { file, symbol }: Placed): boolean {
+  if (!declaredIn(code, file) || code.read(file).includes('export *')) return false
+  const own = publicNames(code.read(file))
+  const owner = symbol.split('.')[0]!
+  // The methods of a class that has moved to another file are not known here.
+  const isThere = own.includes(symbol) || (own.includes(owner) && isPresent(code, { file, symbol }))
+  return !isThere && publicNames(code.read(solutionFile(file))).includes(symbol)
 }
 
 function mix(code: LabCode, file: string, replaced: readonly Placed[]): string | undefined {

@@ -10,9 +10,9 @@ import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import type { LabCode } from './judged-code.ts'
 import { editedFiles, readLabParts, tasksOf } from './parts.ts'
 import { readForTrial } from './solution-files.ts'
-import { findByTrials, type Trial } from './trials.ts'
+import { findByTrials, findWithoutTrials, type Trial } from './trials.ts'
 
-/** Undefined if there is nothing to find out, or if trials cannot run. */
+/** Undefined if there is nothing to find out. */
 export async function runPartTrials(
   root: string,
   runner: LabRunner,
@@ -20,9 +20,9 @@ export async function runPartTrials(
   events: Pick<RunEvents, 'silent'> = {},
 ): Promise<Findings | undefined> {
   const { lab, step } = outcome
-  // A trial would halt at the learner's breakpoints, in code that is not theirs.
-  if (IS_DEBUGGED) return undefined
   if (step.whole) return undefined
+  // A trial would halt at the learner's breakpoints, in code that is not theirs.
+  if (IS_DEBUGGED) return findWithoutTrials(outcome, readLabCode(root, lab))
 
   const run = (trial: Trial) => runTrial(runner, { ...step, tests: quickTests(step) }, trial, events)
   const place = { ...readLabCode(root, lab), labParts: readLabParts(root, lab), run }

@@ -60,18 +60,30 @@ it.each([
 ])('names both parts that share state of their own through %s', async (_, own) => {
   // The failing test passes with our `take`, but neither part passes all tests beside ours.
   const examined = await examine(own, async (trial) => (trial.titles ? passesWithTake(trial) : { tests: [failed] }))
-  expect(examined.candidates).toEqual(labParts)
-  expect(faultOf(examined)).toBeNull()
+  expect(examined.candidates).toEqual(labParts.toReversed())
+  expect(examined.suspect).toBeUndefined()
+  expect(examined.start?.why).toMatch(/This is a guess\. You store data in `(#own|all)`/)
+  expect(faultOf(examined)).toBe('Box.take')
 })
 
 it('blames no part if replacing another one helps, too', async () => {
   const examined = await examine(SOLUTION, async () => ({ tests: [{ ...failed, state: 'passed' }] }))
-  expect(faultOf(examined)).toBeNull()
+  expect(examined.suspect).toBeUndefined()
+  expect(examined.start?.why).toContain('This is a guess')
 })
 
-it('does not guess from the calls if no replacement helps', async () => {
+it('only guesses from the calls if no replacement helps', async () => {
   const examined = await examine(SOLUTION, async () => ({ tests: [failed] }), { ...failed, called: ['Box.take'] })
-  expect(faultOf(examined)).toBeNull()
+  expect(examined.suspect).toBeUndefined()
+  expect(examined.start).toMatchObject({ part: { symbol: 'Box.take' }, why: expect.stringContaining('is a guess') })
+})
+
+it('says where to begin after a timeout, and runs no trial', async () => {
+  const run = vi.fn()
+  const failure = { name: 'Error', message: 'Test timed out in 10000ms.' }
+  const examined = await examine(SOLUTION, run, { ...failed, failure, called: ['Box.take'] })
+  expect(examined.start).toMatchObject({ part: { symbol: 'Box.take' }, why: expect.stringContaining('does not end') })
+  expect(run).not.toHaveBeenCalled()
 })
 
 it("tells of an endless loop in a trial, with its line in the learner's file", async () => {
@@ -132,9 +144,9 @@ it.each([
   const long = { ...failed, title: 'any sequence', failure: { name: 'Error', message: 'put, take, '.repeat(calls) } }
   const outcome = { ...judgeStep({ lab, step, tests: [ofAnotherFault, failed, long] }, () => labParts), shown: long }
   const read = (path: string) => (path === FILE ? box('put(a) { this.#value = a }\ntake() { return 2 }') : SOLUTION)
-  const run: TrialPlace['run'] = async ({ texts }) => {
+  const run: TrialPlace['run'] = async ({ texts, titles }) => {
     const state = texts.get(FILE)?.includes('of the solution') ? 'passed' : 'failed'
-    return { tests: [ofAnotherFault, { ...failed, state }, { ...long, state }] }
+    return { tests: [...(titles ? [ofAnotherFault] : []), { ...failed, state }, { ...long, state }] }
   }
   expect((await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run }))?.shown).toBe(shown)
 })

@@ -17,9 +17,19 @@ import {
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 import { examineParts, type RunTrial } from './examine-parts.ts'
+import { findFirstFault } from './first-fault.ts'
 import { codeOfParts, isDeclared, isPresent, type LabCode, withOurParts } from './judged-code.ts'
-import { usesOwnState } from './own-state.ts'
+import { nameState, ownStateOf, usesOwnState } from './own-state.ts'
 import { findRightParts } from './right-parts.ts'
+import {
+  beginAmongShared,
+  calledBy,
+  findLeakingState,
+  findMissingPart,
+  guessStart,
+  NO_TRIALS,
+  UNCLEAR_TRIALS,
+} from './where-to-begin.ts'
 import type { LabPart } from './written-parts.ts'
 
 /** The share of another test's length below which a test counts as simpler. */
@@ -45,9 +55,55 @@ export interface TrialPlace extends LabCode {
 
 /** Undefined if there is nothing to find out. */
 export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Promise<Findings | undefined> {
-  const place: TrialPlace = { ...given, run: (trial) => given.run(limitOurLoops(trial, outcome.parts)) }
-  const findings = await findRightAndWrong(outcome, place)
-  const simpler = findings && (await findSimplerTest(outcome, blamedParts(findings), place))
+  let isStopped = false
+  const run: TrialPlace['run'] = async (trial) => {
+    // After code that has blocked its process, each further trial could take as long again.
+    const ran = isStopped ? undefined : await given.run(limitOurLoops(trial, outcome.parts))
+    isStopped = !ran || isStuck(ran.problem)
+    return ran
+  }
+  const place = { ...given, run }
+  const slip = findMissingPart(outcome, place) ?? (await findLeakingState(outcome, place))
+  const found = await findRightAndWrong(outcome, slip ?? (await findFault(outcome, place)), place)
+  const findings = found && !slip ? await choosePartAndTest(outcome, found, place) : found
+  return withPlaceToBegin(outcome, findings, place, UNCLEAR_TRIALS)
+}
+
+/** What can be said under a debugger, or on a site that lacks the solution. */
+export function findWithoutTrials(outcome: StepOutcome, code: LabCode): Findings | undefined {
+  return withPlaceToBegin(outcome, findMissingPart(outcome, code), code, NO_TRIALS)
+}
+
+/** Makes sure that a mistake comes with a part to work on, and with the line of that part. */
+function withPlaceToBegin(
+  outcome: StepOutcome,
+  findings: Findings | undefined,
+  code: LabCode,
+  reason: string,
+): Findings | undefined {
+  const suspect = findings?.suspect
+  if (suspect) return { ...findings, suspect: { ...suspect, part: withLine(suspect.part, code) } }
+  const start = findings?.start ?? guessStart({ ...outcome, ...findings }, code, reason)
+  return start ? { ...findings, start: { ...start, part: withLine(start.part, code) } } : findings
+}
+
+/** If the failing test has not led to the only wrong part, the report is about the first wrong part instead. */
+async function choosePartAndTest(outcome: StepOutcome, findings: Findings, place: TrialPlace): Promise<Findings> {
+  const { confirmed = [], endlessTrial } = findings
+  const blamed = blamedParts(findings)
+  const isAmong = (parts: readonly Part[], { symbol }: Part) => parts.some((part) => part.symbol === symbol)
+  const unconfirmed = outcome.parts.filter((part) => part.written && !isAmong(confirmed, part))
+  const isElsewhere = findings.suspect !== undefined && !isAmong(outcome.parts, findings.suspect.part)
+  // With only some of the tests, no part is confirmed, and the learner has asked about one test anyway.
+  const isExplained =
+    isElsewhere || (outcome.leftOutBy ? blamed.length > 0 : unconfirmed.every((part) => isAmong(blamed, part)))
+  const hasCause = endlessTrial !== undefined || outcome.shown?.failure?.name === 'ReferenceError'
+  if (outcome.status === 'wrong' && !hasCause && !isExplained) {
+    const first = await findFirstFault(outcome, unconfirmed, place)
+    if (first)
+      return { ...first, confirmed: findings.confirmed, hasMoreFaults: first.hasMoreFaults && !outcome.leftOutBy }
+  }
+  const simpler = await findSimplerTest(outcome, blamed, place)
   return simpler ? { ...findings, shown: simpler } : findings
 }
 
@@ -83,8 +139,11 @@ function lengthOf({ texts, failure }: TestOutcome): number {
   return [texts?.scenario, texts?.input, failure?.expected ?? failure?.message].join('').length
 }
 
-async function findRightAndWrong(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
-  const findings = await findFault(outcome, place)
+async function findRightAndWrong(
+  outcome: StepOutcome,
+  findings: Findings | undefined,
+  place: TrialPlace,
+): Promise<Findings | undefined> {
   // Some of the tests can find a fault, but they cannot show that a part is right.
   if (outcome.leftOutBy) return findings && { ...findings, confirmed: undefined }
   const written = outcome.parts.filter((part) => part.written)
@@ -95,21 +154,19 @@ async function findRightAndWrong(outcome: StepOutcome, place: TrialPlace): Promi
   const confirmed = await confirmParts({ ...outcome, ...findings }, written, place)
   // A part that gets a ✔ is no longer a candidate, unless all of them get one.
   const left = findings?.candidates?.filter((part) => confirmed.every(({ symbol }) => symbol !== part.symbol)) ?? []
-  return { ...findings, confirmed, ...(left.length > 0 && { candidates: left }) }
+  if (left.length === 0) return { ...findings, confirmed }
+  const start = findings?.start && { ...findings.start, part: left[0]! }
+  return { ...findings, confirmed, candidates: left, start }
 }
 
 async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
-  let isStopped = false
   const candidates = written.filter((part) => isPresent(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
   // A trial has already shown that a test fails with this part, even if our code stands in for the others.
   const wrong = outcome.status === 'wrong' ? outcome.suspect?.part.symbol : undefined
   return findRightParts(candidates, async (own) => {
     if (own.some(({ symbol }) => symbol === wrong)) return false
     const texts = codeOfParts(place, outcome.step.id, own)
-    if (!texts || isStopped) return false
-    const run = await place.run({ texts, stopsAtFailure: true })
-    isStopped = !run || isStuck(run.problem)
-    return hasPassed(run)
+    return texts !== undefined && hasPassed(await place.run({ texts, stopsAtFailure: true }))
   })
 }
 
@@ -119,7 +176,7 @@ function isStuck(problem: TestFailure | undefined): boolean {
 }
 
 async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
-  const { labParts, tasks, read } = place
+  const { labParts, tasks } = place
   // A learner may have written a chore anew, so it can be at fault, too.
   const chores = tasks.filter(({ isChore, symbol }) => isChore && labParts.every((part) => part.symbol !== symbol))
   const otherParts = [
@@ -141,29 +198,20 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
   try {
     const examined = await examineParts(outcome, otherParts, runTrial)
     const findings = examined && { ...examined, printing }
-    const sharesState = (part: Part) => part.written && isDeclared(place, part) && usesOwnState(place, part)
-    if (!findings?.suspect) {
-      if (!findings?.isUnclear || findings.candidates) return findings
-      // No single replacement helps if our method cannot work with the learner's fields. All of them together may.
-      const candidates = calledBy(outcome.shown!, outcome.parts.filter(sharesState))
-      const isAmongThem = candidates.length > 1 && (await runTrial(candidates, [outcome.shown!])).length === 0
-      return isAmongThem ? { ...findings, candidates } : findings
-    }
+    if (!findings?.suspect) return findings
     const { part, test } = findings.suspect
-    if (!isDeclared(place, part)) return findings
-    const candidates = sharesState(part) ? labParts.filter((each) => each.file === part.file && sharesState(each)) : []
-    const called = calledBy(test, candidates)
-    if (called.length > 1) return { ...findings, suspect: undefined, isUnclear: true, candidates: called }
-    return { ...findings, suspect: { part: withLine(part, read(part.file)), test } }
+    const ownState = ownStateOf(place, [part])
+    if (ownState.length === 0) return findings
+    const sharing = labParts.filter((each) => each.file === part.file && each.written && usesOwnState(place, each))
+    const called = calledBy(test, sharing)
+    if (called.length <= 1) return { ...findings, ownState: nameState(ownState) }
+    // In a half-written step, the next move is the next part.
+    const shared = outcome.status === 'wrong' ? beginAmongShared(part, called, place) : { isUnclear: true }
+    return { ...findings, suspect: undefined, ...shared }
   } catch (error) {
     if (!(error instanceof TrialFailed)) throw error
     return { isUnclear: true, endlessTrial: isEndless(error.problem) ? error.problem : undefined }
   }
-}
-
-/** A part that a test has not called cannot have made it fail. */
-function calledBy<Some extends Part>({ called }: TestOutcome, parts: readonly Some[]): Some[] {
-  return parts.filter(({ symbol }) => called?.includes(symbol) ?? true)
 }
 
 /** The mixed code does not load or does not end, or the run was stopped. */
@@ -186,7 +234,9 @@ function notPassed(tests: readonly TestOutcome[], ran: readonly TestOutcome[], {
 }
 
 /** A written part has no `throw` that would mark its line. */
-function withLine(part: Part, text: string): Part {
-  const declaration = parseOwnFile(part.file, text).declarations.find(({ symbol }) => symbol === part.symbol)
-  return { ...part, line: declaration && text.slice(0, declaration.start).split('\n').length }
+function withLine(part: Part, code: LabCode): Part {
+  if (!isDeclared(code, part)) return part
+  const text = code.read(part.file)
+  const declaration = parseOwnFile(part.file, text).declarations.find(({ symbol }) => symbol === part.symbol)!
+  return { ...part, line: text.slice(0, declaration.start).split('\n').length }
 }

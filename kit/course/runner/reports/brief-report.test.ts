@@ -41,3 +41,10 @@ it('keeps changed lines of both sides of a long difference', () => {
   const text = brief(showDifference(list('yours'), list('right'), paint, 60), 80)
   expect(text).toMatch(/- expected.*- +"right d.*\+ +"yours d.*Fault in/s)
 })
+
+it('shows the last call that has printed, from its beginning', () => {
+  const call = (name: string) => ['{', `  name: '${name}',`, ...Array<string>(12).fill('  more: 1,'), '}']
+  const printed: Row = ['Printed', ['first', 'second', 'last'].flatMap(call)]
+  const lines = briefReport('  ✖ 3.1', [printed], paint, 80, { rows: ROWS, columns: 80 })
+  expect(lines.join('\n')).toMatch(/Printed +\{\n +name: 'last'/)
+})

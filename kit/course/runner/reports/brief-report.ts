@@ -8,8 +8,21 @@ import { rows } from './failure-report.ts'
 const BY_IMPORTANCE = [
   'Effect',
   'Left out',
-  ...['Your code', 'Expected', 'Difference', 'Result', 'Problem', 'Try this', 'Fault in', 'Check again', 'Where'],
-  ...['Note', 'Because', 'To remove', 'Check', 'Input', 'Printed', 'Rule', 'Scenario', 'Look at it', 'Next', 'Test'],
+  ...['Your code', 'Expected', 'Difference', 'Result', 'Problem', 'Try this', 'Fault in', 'Begin with', 'Check again'],
+  ...[
+    'Where',
+    'Note',
+    'Because',
+    'To remove',
+    'Check',
+    'Input',
+    'Printed',
+    'Rule',
+    'Scenario',
+    'Look at it',
+    'Next',
+    'Test',
+  ],
   'This test',
 ]
 /** At first, no row gets more than this share of the room, so that a long value leaves some for the others. */
@@ -24,10 +37,12 @@ export interface Room {
 /** @param verdict the line of the step */
 export function briefReport(verdict: string, all: readonly Row[], paint: Paint, width: number, room: Room): string[] {
   const head = [paint.quiet('  In brief. Scroll up for the whole report.'), verdict]
+  const linesOf = (row: Row) => indent(rows([row], paint, width - 8), 6)
   const entries = all.map((row, index) => ({
     // A row without a label continues the one above it.
     label: row[0] || (all[index - 1]?.[0] ?? ''),
-    lines: indent(rows([row], paint, width - 8), 6),
+    text: row[1],
+    lines: linesOf(row),
     shown: [] as string[],
   }))
   const rank = (label: string) => (BY_IMPORTANCE.includes(label) ? BY_IMPORTANCE.indexOf(label) : BY_IMPORTANCE.length)
@@ -40,7 +55,10 @@ export function briefReport(verdict: string, all: readonly Row[], paint: Paint, 
       // A difference stands for two rows: the learner's value and the expected one.
       const isDifference = entry.label === 'Difference'
       for (let count = Math.min(entry.lines.length, isDifference ? 2 * limit : limit); count >= 0; count--) {
-        entry.shown = isDifference ? changedLines(entry.lines, count) : firstLines(entry.lines, count)
+        const { label, text } = entry
+        const lines =
+          label === 'Printed' && typeof text !== 'string' ? linesOf([label, lastCalls(text, count)]) : entry.lines
+        entry.shown = isDifference ? changedLines(lines, count) : firstLines(lines, count)
         if (heightOf(report(), room.columns) <= room.rows) break
       }
     }
@@ -56,6 +74,13 @@ export function heightOf(lines: readonly string[], columns: number): number {
 function firstLines(lines: readonly string[], count: number): string[] {
   const isCut = (line: string, index: number) => index === count - 1 && count < lines.length && !line.endsWith('…')
   return lines.slice(0, count).map((line, index) => (isCut(line, index) ? `${line} …` : line))
+}
+
+/** The output of the last calls that fit into so many lines, but at least that of the very last call. */
+function lastCalls(output: readonly string[], count: number): readonly string[] {
+  // The further lines of an object are indented, or begin with its closing bracket.
+  const starts = [...output.keys()].filter((index) => /^[^\s)\]}]/.test(output[index]!))
+  return output.slice(starts.find((start) => output.length - start <= count) ?? starts.at(-1))
 }
 
 /** The legend, the first lines that only the one or the other value has, and then those that stand nearest to them. */

@@ -11,7 +11,7 @@ import { WITH_YOUR_CODE, warningAbout } from '../demos/harm.ts'
 import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
 import type { Row } from './difference.ts'
-import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows, testBlocks } from './failure-report.ts'
+import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows } from './failure-report.ts'
 import { printedLines } from './printed-output.ts'
 import { testFilesRow, testRows } from './test-rows.ts'
 
@@ -83,7 +83,7 @@ export function stepReport(
   width: number,
   { showOutput = false, watching = false, guideLine }: ReportOptions = {},
 ): string[] {
-  const line = outcomeLine(outcome, summary(outcome), paint, width)
+  const line = verdictLine(outcome, paint, width)
   const aboutTests = testRows(outcome, paint, watching)
   const isPartlyTested = outcome.status === 'partly tested'
   if (isSettled(outcome) || isPartlyTested) {
@@ -107,13 +107,9 @@ export function stepReport(
   ]
 }
 
-/** The first lines of `stepReport`: those that no trial changes. */
-export function verdictReport(outcome: StepOutcome, paint: Paint, width: number): string[] {
-  const line = outcomeLine(outcome, summary(outcome), paint, width)
-  if (outcome.status !== 'wrong' || !outcome.shown) return [line]
-  if (outcome.harm) return [line, '', ...harmSentence(outcome.harm, paint, width)]
-  const test = blockLines(testBlocks(outcome.shown, paint, width - 8), paint, width - 8)
-  return [line, '', ...indent(test, 6)]
+/** The first line of `stepReport`. The trials may change all others, because they choose the test to show. */
+export function verdictLine(outcome: StepOutcome, paint: Paint, width: number): string {
+  return outcomeLine(outcome, summary(outcome), paint, width)
 }
 
 /** What the mistake does to a cluster: the outcome first, then the part at fault, and then the run. */

@@ -16,7 +16,7 @@ import { runPartTrials } from '../parts/part-trials.ts'
 import { briefReport, heightOf, type Room } from '../reports/brief-report.ts'
 import type { Row } from '../reports/difference.ts'
 import { failureBlocks, findingRows, nextRows, rows } from '../reports/failure-report.ts'
-import { silenceReport, stepLine, stepReport, verdictReport } from '../reports/lab-report.ts'
+import { silenceReport, stepLine, stepReport, verdictLine } from '../reports/lab-report.ts'
 import { bareOutput } from '../reports/printed-output.ts'
 import { testRows } from '../reports/test-rows.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
@@ -45,26 +45,22 @@ const KEPT_ROWS = 2
 
 export async function tellFailure(judged: StepOutcome, telling: Telling): Promise<void> {
   const { root, runner, outcomes, paint, width, line, watching, lastLines, signal } = telling
-  const { step, shown, problem } = judged
+  const { step } = judged
   const guideLine = findGuideLine(root, judged)
-  let outcome: StepOutcome = { ...judged, problem: withImports(root, problem) }
-  if (shown) {
-    const explained = { ...shown, failure: withImports(root, shown.failure) }
-    outcome = { ...outcome, shown: explained, tests: judged.tests.map((test) => (test === shown ? explained : test)) }
-  }
+  let outcome = judged
   let slips: Row[] = []
-  const verdict = verdictReport(outcome, paint, width)
+  const verdict = verdictLine(outcome, paint, width)
   const add = createScreen(line, (room) => {
     if (!hasMistake(outcome)) return []
     const next = [...testRows(outcome, paint, watching), ...nextRows(outcome, paint, watching, guideLine)]
     const blocks = failureBlocks(outcome, paint, width - 8, next)
-    const printed: Row = ['Printed', bareOutput(outcome).slice(-room.rows)]
+    const printed: Row = ['Printed', bareOutput(outcome)]
     const effect: Row = ['Effect', printable(outcome.harm?.outcome ?? '')]
     const fault = outcome.harm ? findingRows(outcome, paint) : []
     const all = [effect, ...fault, ...blocks.flatMap((block) => ('rows' in block ? block.rows : [])), printed, ...slips]
-    return briefReport(verdict[0]!, all, paint, width, room)
+    return briefReport(verdict, all, paint, width, room)
   })
-  add(verdict)
+  add([verdict])
   writeLastRun(root, outcome, outcomes)
 
   const startSearch = () => startSlipSearch(root, judged.lab, step, signal)
@@ -73,9 +69,9 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   const silent: RunEvents['silent'] = (_, test, silentMs) => add(silenceReport(test, silentMs, watching, paint, width))
   const findings = runner && (await runPartTrials(root, runner, outcome, { silent }))
   if (signal?.aborted) return line.clear()
-  outcome = { ...outcome, ...findings }
+  outcome = withImportsToWrite(root, { ...outcome, ...findings })
   writeLastRun(root, outcome, outcomes)
-  add([...stepReport(outcome, paint, width, { watching, guideLine }).slice(verdict.length), '', ...lastLines])
+  add([...stepReport(outcome, paint, width, { watching, guideLine }).slice(1), '', ...lastLines])
 
   const failure = outcome.shown?.failure ?? outcome.problem
   if (!hasMistake(outcome) || failure?.imports?.length) return slipSearch?.end()
@@ -83,6 +79,12 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   slips = await (slipSearch ?? startSearch()).rows(outcome, paint)
   line.clear()
   if (slips.length > 0) add([...indent(rows(slips, paint, width - 8), 6), ''])
+}
+
+function withImportsToWrite(root: string, outcome: StepOutcome): StepOutcome {
+  const { shown, problem } = outcome
+  const explained = shown && { ...shown, failure: withImports(root, shown.failure) }
+  return { ...outcome, shown: explained, problem: withImports(root, problem) }
 }
 
 function hasMistake({ status, suspect, endlessTrial }: StepOutcome): boolean {

@@ -98,7 +98,7 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
   function showExamined(judged: JudgedStep, examined: ExaminedStep, texts: Texts): void {
     saveResult(step.id, { ...judged, ...examined }, texts)
     if (judged.shown === undefined) tests.replaceStepReport(examined.report)
-    else tests.addFinding(judged.shown, examined.found, examined.shown)
+    else tests.addFinding(judged.shown, examined)
     context.onExamined()
   }
 

@@ -109,12 +109,14 @@ export async function runInWorker(
     watchdog.stop()
     program.end()
   }
-  const examine = async ({ passedParts, shown }: JudgedStep): Promise<ExaminedStep> => {
+  const examine = async ({ passedParts, shown, tests }: JudgedStep): Promise<ExaminedStep> => {
     watchdog.stop()
-    const solutions = await Promise.race([loadSolutions(lab), stopped])
+    const download = hasSolutions ? loadSolutions(lab).catch(() => undefined) : undefined
+    const solutions = await Promise.race([download, stopped])
+    const toExamine: StepToExamine = { solutions, shown, harm: shown === undefined ? undefined : tests[shown]?.harm }
     watchdog.restart()
     const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report[1]! }))
-    return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
+    return Promise.race([program.ask<ExaminedStep>(toExamine), endless, stopped])
   }
 
   // A demo would pause, too, with other inputs than the test's.
@@ -129,7 +131,7 @@ export async function runInWorker(
   hasVerdict = true
   const mayHaveRightParts =
     !step.whole && !watchdog.hasGivenUp() && ['wrong', 'begun', 'broken'].includes(judged.status)
-  if (explainsFailure && hasSolutions && mayHaveRightParts) {
+  if (explainsFailure && mayHaveRightParts) {
     // The verdict stands, whatever happens to the trials.
     const examined = examine(judged).catch(() => undefined)
     return { ...judged, examined: examined.finally(end) }
@@ -176,6 +178,10 @@ function stuckStep({ message, loop }: TestFailure, printed: string[], tasks: Lab
   const rows: Row[] = [
     ['Problem', message],
     ['Where', loop ? `${loop.file}:${loop.line}` : ''],
+    [
+      'Begin with',
+      loop ? '' : 'The functions that this test calls. Look for code that calls itself, or never returns.',
+    ],
   ]
   const report = [{ heading: 'The tests were stopped' }, { rows }, ...(printed.length > 0 ? [{ lines: printed }] : [])]
   const fault = tasks.find(({ symbol }) => symbol === loop?.symbol)?.symbol ?? null

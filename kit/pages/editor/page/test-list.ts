@@ -4,6 +4,7 @@ import { readSourcesAround } from '../../code/page/sources.ts'
 import { lineAt, type SourcePlace } from '../../course-data/source-address.ts'
 import { button, html } from '../../elements.ts'
 import type { JudgedTest } from '../judge-test.ts'
+import type { ExaminedStep } from '../run-step.ts'
 import { harmElement, reportElements } from './show-report.ts'
 
 export interface TestActions {
@@ -81,26 +82,26 @@ export function createTestList(actions: TestActions) {
       if (chosenIndex === undefined) report.replaceChildren(...reportElements(blocks))
     },
     /**
-     * Adds what the trials have found: above the figure of a report, or else below its rows, and above the output.
-     *
-     * @param simplest the test to show below the figure
+     * Adds what the trials have found: above the figure of a report, or else below its rows, and above the output. They
+     * may have chosen another test than the one at `index`.
      */
-    addFinding(index: number, block: Block, simplest = index): void {
-      const test = tests[index]!
-      if (test.harm) {
-        tests = tests.with(simplest, { ...tests[simplest]!, harm: test.harm, found: block })
-        if (chosenIndex !== index) return
-        if (simplest === index) report.querySelector('.harm h3')!.after(...reportElements([block]))
-        else show(tests, simplest)
+    addFinding(index: number, { found, shown = index, test = tests[index]! }: ExaminedStep): void {
+      const before = tests[index]!
+      const outputAt = test.report.findIndex((each) => 'lines' in each)
+      const blocks = test.report.toSpliced(outputAt === -1 ? test.report.length : outputAt, 0, found)
+      const examined = test.harm ? { ...test, found } : { ...test, report: blocks }
+      tests = tests.with(index, { ...before, harm: undefined }).with(shown, examined)
+      if (chosenIndex !== index) return
+      const isSameReport = shown === index && JSON.stringify(test) === JSON.stringify(before)
+      if (!isSameReport) {
+        show(tests, shown)
         return
       }
-      const outputAt = test.report.findIndex((each) => 'lines' in each)
-      const blocks = test.report.toSpliced(outputAt === -1 ? test.report.length : outputAt, 0, block)
-      tests = tests.with(index, { ...test, report: blocks })
-      if (chosenIndex !== index) return
+      // The reader keeps their place in the report.
       const output = report.querySelector(':scope > pre')
-      if (output) output.before(...reportElements([block]))
-      else report.append(...reportElements([block]))
+      if (test.harm) report.querySelector('.harm h3')!.after(...reportElements([found]))
+      else if (output) output.before(...reportElements([found]))
+      else report.append(...reportElements([found]))
     },
     /** Takes the result of a test that ran alone. */
     replace: (index: number, test: JudgedTest) => show(index < tests.length ? tests.with(index, test) : tests, index),

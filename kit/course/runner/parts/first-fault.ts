@@ -1,0 +1,119 @@
+/**
+ * In a first draft, several parts are wrong, and no single replacement makes a test pass. This file then finds the first
+ * wrong part in the order of the step, and its plainest failing test. It tries each part with our code for all others.
+ *
+ * Guarantees: the test also fails with all of the learner's code. A part is at fault only if the test fails with it,
+ * and passes with our version of it. Parts that share state of the learner's are tried together, and none of them is
+ * blamed for certain if the test calls several.
+ */
+import { belongsTo } from '../demos/harm.ts'
+import {
+  type Findings,
+  hasPassed,
+  mistakesOf,
+  type Part,
+  type StepOutcome,
+  type TestOutcome,
+  timeLimitOf,
+  titleWithoutSource,
+} from '../outcomes/outcome.ts'
+import { codeAroundParts, codeOfParts, type LabTexts } from './judged-code.ts'
+import { usesOwnState } from './own-state.ts'
+import type { TrialPlace } from './trials.ts'
+import { beginAmongShared, calledBy, likeliestFirst } from './where-to-begin.ts'
+
+/** A part, or all parts of a file that share state of the learner's. */
+type Unit = readonly Part[]
+
+/** @param unconfirmed the written parts that may be wrong, in the order of the step */
+export async function findFirstFault(
+  outcome: StepOutcome,
+  unconfirmed: readonly Part[],
+  place: TrialPlace,
+): Promise<Findings | undefined> {
+  // A trial brings our imports along, so it says nothing about a name that is not defined.
+  const mistakes = mistakesOf(outcome.tests).filter(
+    ({ failure }) => timeLimitOf(failure) === undefined && failure?.name !== 'ReferenceError',
+  )
+  const sharing = outcome.parts.filter((part) => part.written && usesOwnState(place, part))
+  const unitOf = (part: Part) => (sharing.includes(part) ? sharing.filter(({ file }) => file === part.file) : [part])
+  // A mistake that is certain comes before a guess.
+  const inOrder = unconfirmed.toSorted((a, b) => Number(sharing.includes(a)) - Number(sharing.includes(b)))
+  const units = inOrder.map(unitOf).filter((unit, index, all) => index === all.findIndex(([a]) => a === unit[0]))
+
+  let last: { unit: Unit; test: TestOutcome } | undefined
+  for (const unit of units) {
+    const failing = await failingWith(unit, sharing.includes(unit[0]!), mistakes, outcome, place)
+    const test = failing.find(({ texts }) => !texts?.waitsFor)
+    if (test) return describe(unit, test)
+    // The step comes back to these tests only after its other parts.
+    if (failing[0]) last ??= { unit, test: failing[0] }
+  }
+  return last && describe(last.unit, last.test)
+
+  async function describe(unit: Unit, inTrial: TestOutcome): Promise<Findings> {
+    const own = mistakes.find(({ title }) => title === inTrial.title)!
+    const isAlike = failAlike(own, inTrial)
+    // The lines of a trial's code are not those of the learner's file.
+    const shown = isAlike ? own : { ...inTrial, trace: undefined, failure: { ...inTrial.failure!, code: undefined } }
+    const harm = outcome.harm && belongsTo(outcome.harm, own.title) ? outcome.harm : undefined
+    const found = { shown, harm, isFromTrial: !isAlike, hasMoreFaults: units.length > 1 }
+    const open = unit.filter((part) => unconfirmed.includes(part))
+    const called = calledBy(inTrial, open)
+    const suspects = called.length > 0 ? called : open
+    // Our methods may have failed in the trial only because they cannot read the learner's data.
+    const isCertain = suspects.length === 1 && (isAlike || !sharing.includes(unit[0]!))
+    if (isCertain) return { ...found, suspect: { part: suspects[0]!, test: shown } }
+    const candidates = likeliestFirst(suspects, outcome)
+    const first = (await findHelpfulReplacement(candidates, unit, shown, outcome, place)) ?? candidates[0]!
+    return { ...found, ...beginAmongShared(first, candidates, place) }
+  }
+}
+
+/** Those of the tests that fail because of this unit, as they have failed in the trial. */
+async function failingWith(
+  unit: Unit,
+  hasOwnState: boolean,
+  tests: readonly TestOutcome[],
+  { step }: StepOutcome,
+  place: TrialPlace,
+): Promise<TestOutcome[]> {
+  const failing = mistakesOf(await runTests(codeOfParts(place, step.id, unit), tests, place))
+  // Our methods may not work at all with the learner's fields, so there is nothing to compare with.
+  if (hasOwnState) return failing
+  // The cause may be something else in the file, such as a field or a given method that the learner has changed.
+  const without = await runTests(codeAroundParts(place, step.id, unit[0]!.file), failing, place)
+  return failing.filter(({ title }) => without.some((again) => again.title === title && again.state === 'passed'))
+}
+
+/** If the test passes with our version of one part of a unit, that part is the best guess. */
+async function findHelpfulReplacement(
+  candidates: readonly Part[],
+  unit: Unit,
+  test: TestOutcome,
+  { step }: StepOutcome,
+  place: TrialPlace,
+): Promise<Part | undefined> {
+  for (const candidate of candidates.length > 1 ? candidates : []) {
+    const kept = unit.filter((part) => part !== candidate)
+    if (hasPassed({ tests: await runTests(codeOfParts(place, step.id, kept), [test], place) })) return candidate
+  }
+  return undefined
+}
+
+/** No results if the code cannot be mixed, does not load, or does not end. */
+async function runTests(
+  texts: LabTexts | undefined,
+  tests: readonly TestOutcome[],
+  place: TrialPlace,
+): Promise<readonly TestOutcome[]> {
+  if (!texts || tests.length === 0) return []
+  const run = await place.run({ texts, titles: tests.map(titleWithoutSource) })
+  return run && !run.problem ? run.tests.filter(({ title }) => tests.some((test) => test.title === title)) : []
+}
+
+function failAlike(a: TestOutcome, b: TestOutcome): boolean {
+  const describe = ({ failure, texts }: TestOutcome) =>
+    JSON.stringify([failure?.message, failure?.actual, failure?.expected, texts?.input])
+  return describe(a) === describe(b)
+}
