@@ -32,7 +32,7 @@
   replace: this.#moves = 1
 - step: "3.1"
   name: forgets-moves-at-pop
-  mistake: The number of moves is noted when the pod arrives, not when it is popped, so old changes count as new ones.
+  mistake: The number of moves is not noted when the pod is popped, so old changes count as new ones.
   file: queue.ts
   find: "return { ...next, attempts: next.attempts + 1, movesSeen: this.#moves }"
   replace: "return { ...next, attempts: next.attempts + 1 }"
@@ -71,8 +71,8 @@
   name: new-pods-have-waited-since-1970
   mistake: A new pod has no time of arrival, so it goes before all that have waited longer.
   file: queue.ts
-  find: "{ pod, attempts: 0, sinceMs: nowMs, movesSeen: this.#moves }"
-  replace: "{ pod, attempts: 0, sinceMs: 0, movesSeen: this.#moves }"
+  find: "{ pod, attempts: 0, sinceMs: nowMs, movesSeen: 0 }"
+  replace: "{ pod, attempts: 0, sinceMs: 0, movesSeen: 0 }"
 
 - step: "3.2"
   name: ignores-init-containers

@@ -24,17 +24,23 @@ steps:
           `Math.min`.
       SchedulingQueue.add:
         question: >-
-          The queue is three Maps, and their key is `objectKey(pod)`, which you import from `#kit/api/objects.ts`.
-          Begin with a new pod: which four fields does its `QueuedPod` have? Then ask where a known pod can be.
+          First round: the queue is three Maps, and their key is `objectKey(pod)`. Into which Map does a new pod go,
+          and what are the four fields of its entry?
+
+          Second round: in which Maps can a known pod be, and what must happen to it in each?
         plan: >-
-          A known pod stays in its Map, and only its `pod` is replaced. One case moves it: it is unschedulable, and
-          its spec or labels have changed. Then it goes to back-off if that has not ended, and otherwise becomes
-          active. Two other methods will need this move.
+          First round: store one entry in the Map of active pods.
+
+          Second round: a known pod stays in its Map, and only its `pod` is replaced. One case moves it: it is
+          unschedulable, and its spec or labels have changed. Then it is woken, as by a change in the cluster: it goes
+          to back-off if that has not ended, and otherwise becomes active.
         recipe: >-
-          Look in all three Maps first. A new pod goes into `#active`, with `attempts: 0`, `sinceMs: nowMs` and
-          `movesSeen: 0`. Of a known pod, replace only `pod`. If it is unschedulable, and `wishesOf` the old and the
-          new pod differ, try it again: it goes to back-off if its `pauseEndMs` is after `nowMs`, and otherwise
-          becomes active. Write that as a private method.
+          First round: `set` the key `objectKey(pod)` in `#active` to an object with `pod`, `attempts: 0`,
+          `sinceMs: nowMs` and `movesSeen: 0`.
+
+          Second round: before that, look for the key in all three Maps. Of a known pod, replace only `pod`. If it is
+          unschedulable, and `wishesOf` the old and the new pod differ, wake it: it goes to back-off if its
+          `pauseEndMs` is after `nowMs`, and otherwise becomes active.
       SchedulingQueue.pop:
         question: >-
           The queue has no timer, so nobody else moves a pod whose time has come. What must `pop` do with the other
@@ -59,11 +65,11 @@ steps:
           unschedulable. Store the pod there with `sinceMs: nowMs`.
       SchedulingQueue.moveAll:
         question: >-
-          You have already tried one unschedulable pod again, in `add`. And a pod whose attempt is under way is in no
-          Map: how does `retryLater` learn of this change?
+          Where does an unschedulable pod go if its back-off has not ended yet? And a pod whose attempt is under way is
+          in no Map: how does `retryLater` learn of this change?
         plan: >-
-          Move each unschedulable pod as `add` moves one that was repaired. And count the call, for the pods that are
-          in no Map.
+          Move each unschedulable pod to back-off or to the active pods. Write that move as a private method, because
+          the second round of `add` needs it, too. And count the call, for the pods that are in no Map.
         recipe: >-
           Increase `#moves`. Then try every unschedulable pod again: it goes to back-off if its `pauseEndMs` is after
           `nowMs`, and otherwise becomes active.

@@ -14,6 +14,8 @@ const QUEUE = 'labs/03-scheduler/src/queue.ts'
 const QUEUE_TEST = 'labs/03-scheduler/tests/step-1-queue.test.ts'
 const SOLUTION = readFileSync(join(repositoryRoot, 'solutions/03-scheduler/queue.ts'), 'utf8')
 const POP_WITHOUT_TIMERS = SOLUTION.replace('this.#wakeDue(nowMs)', '')
+const ONLY_NEW_PODS = SOLUTION.replace('if (!known) continue', 'continue')
+const WITH_MODULE_COUNTER = `${SOLUTION.replaceAll('this.#moves', 'moves')}let moves = 0\n`
 
 let tree: PristineTree
 
@@ -102,6 +104,31 @@ describe('step 3.1', { timeout: 0 }, () => {
     const screen = await run('lab', '3')
     expect(screen).toMatch(/Fault in +SchedulingQueue\.pop/)
     expect(screen.slice(screen.lastIndexOf('✖ 3.1')).split('\n').length).toBeLessThanOrEqual(SCREEN_LINES)
+  })
+
+  it('asks only for a new pod at first, and leads back to add after moveAll', async () => {
+    writeQueue(ONLY_NEW_PODS, 'backoffMs', 'add', 'pop', 'retryLater')
+    const screen = await run('lab', '3.1')
+    expect(screen).toMatch(/◐ SchedulingQueue\.add.*Write next +SchedulingQueue\.moveAll/s)
+    expect(screen).not.toMatch(/Check again|Fault in/)
+    writeFileSync(join(tree.root, QUEUE), ONLY_NEW_PODS)
+    expect(await run('lab', '3.1')).toMatch(/Fault in +SchedulingQueue\.add.*come\s+back/s)
+  })
+
+  it('begins with the plainest mistake of a rough draft, and shows no figure about another one', async () => {
+    const draft = ONLY_NEW_PODS.replace('this.#wakeDue(nowMs)', '').replace('this.#moves++', '')
+    writeFileSync(join(tree.root, QUEUE), draft)
+    const screen = await run('lab', '3.1')
+    expect(screen).toMatch(/tests pass\s+the active pods: a pod whose back-off.*Fault in +SchedulingQueue\.pop/s)
+    expect(await run('hint')).toContain('Scheduling queue: SchedulingQueue.pop')
+  })
+
+  it.each([
+    ['a counter outside the class', WITH_MODULE_COUNTER, /passes when it runs alone.*`moves`/],
+    ['a lost export', SOLUTION.replace('export function backoffMs', 'function backoffMs'), /must export.*`backoffMs`/],
+  ])('explains %s', async (_, text, explanation) => {
+    writeFileSync(join(tree.root, QUEUE), text)
+    expect((await run('lab', '3.1')).replace(/\s+/g, ' ')).toMatch(explanation)
   })
 
   it('names an endless loop that only a trial reaches', async () => {

@@ -16,7 +16,7 @@
  * Source: kube-scheduler `pkg/scheduler/backend/queue/scheduling_queue.go`.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type { Pod } from '#kit/api/objects.ts'
+import { objectKey, type Pod } from '#kit/api/objects.ts'
 import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 
 const FIRST_BACKOFF_MS = 1_000
@@ -56,25 +56,30 @@ export class SchedulingQueue {
   readonly #unschedulable = new Map<string, QueuedPod>()
 
   /**
-   * An event has brought a pod without a node. A new pod is active, has no attempts, and waits from now on.
+   * An event has brought a pod without a node. Write this method in two rounds.
    *
-   * Each write of a pod, by its user or by the scheduler, causes another event. The pod's next attempt must see the
-   * newest version. But the pod does not start over: a pod that is patched every second keeps its turn, its attempts
-   * and its back-off.
+   * **First round: a new pod.** It becomes active, so it goes into `#active`, under the key `objectKey(pod)`. Its entry
+   * is a `QueuedPod`, which has four fields: the `pod` itself, its `attempts` (none yet), `sinceMs` (it waits from now
+   * on), and `movesSeen` (0 for a new pod). Then go on with `pop`.
    *
-   * A user may repair an unschedulable pod, for example by asking for another kind of node. Such a pod stops waiting
-   * for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
-   * must not lead to the next attempt.
+   * **Second round, after `moveAll`: a pod that is already in the queue.** Until then, the tests of this case wait.
+   *
+   * - Each write of a pod, by its user or by the scheduler, causes another event. The pod's next attempt must see the
+   *   newest version. But the pod does not start over: a pod that is patched every second keeps its turn, its attempts
+   *   and its back-off.
+   * - A user may repair an unschedulable pod, for example by asking for another kind of node. Such a pod stops waiting
+   *   for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
+   *   must not lead to the next attempt.
    *
    * The scheduler does not call `add` for a pod whose attempt is under way.
    *
-   * @lab 3.1 Add new pods and update known ones
+   * @lab 3.1 Add a new pod; after moveAll, also update a known one
    */
   add(pod: Pod, nowMs: number): void {
     throw new NotImplemented(
       '3.1',
       'SchedulingQueue.add',
-      'Add new pods and update known ones',
+      'Add a new pod; after moveAll, also update a known one',
       'labs/03-scheduler/src/queue.ts',
     )
   }
@@ -147,10 +152,10 @@ export class SchedulingQueue {
 
   /** As `moveAll`, but only for the unschedulable pods for which `isHelped` returns true. */
   moveSome(isHelped: (pod: Pod) => boolean, nowMs: number): void {
-    const others = [...this.#unschedulable].filter(([, { pod }]) => !isHelped(pod))
-    for (const [key] of others) this.#unschedulable.delete(key)
+    const others = [...this.#unschedulable.values()].filter(({ pod }) => !isHelped(pod))
+    for (const { pod } of others) this.#unschedulable.delete(objectKey(pod))
     this.moveAll(nowMs)
-    for (const [key, queued] of others) this.#unschedulable.set(key, queued)
+    for (const queued of others) this.#unschedulable.set(objectKey(queued.pod), queued)
   }
 
   /**

@@ -16,6 +16,8 @@ import { container, inNamespace, pod, queued } from './fixtures.ts'
 const { backoffMs } = withFrozenInputs(queueModule)
 
 const QUEUE = 'kube-scheduler backend/queue/scheduling_queue.go'
+/** Known pods and missed changes make sense only once the learner's queue can wake a pod. */
+const MOVE_ALL = 'SchedulingQueue.moveAll'
 const MINUTE = 60_000
 const name = (one: QueuedPod | undefined) => one?.pod.metadata?.name
 /** Which pod is popped at each of these times: `{ 'popped at 8999 ms': 'nobody', 'popped at 9000 ms': 'web' }`. */
@@ -114,6 +116,7 @@ describe('the active pods', () => {
       scenario: 'A pod waits in the queue. Its labels change, so another event about it arrives.',
       rule: 'A pod is in at most one place. The new content replaces the old one.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -183,6 +186,7 @@ describe('the active pods', () => {
       scenario: 'Pod first is added at 0 s, pod second at 1 s. At 2 s the labels of first change.',
       rule: 'A change does not start the waiting time again: first has still waited longer.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -242,6 +246,7 @@ describe('a pod whose attempt failed', () => {
         'A pod fitted on no node at 0 s, for the fourth time. It is woken at 20 s by a node that joins, or by a toleration that its user adds, or after five minutes.',
       rule: 'Whatever wakes a pod, its attempts and sinceMs stay. A woken pod that counts as new never gets a longer back-off.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const wake: Record<string, (queue: SchedulingQueue) => void> = {
@@ -339,6 +344,7 @@ describe('a pod whose attempt failed', () => {
       scenario: 'A pod is popped. During its attempt a node joins. The attempt did not see that node, and fails.',
       rule: 'A pod waits for a change only if its attempt has seen all changes so far. Otherwise it waits only for its back-off.',
       source: `${QUEUE} (moveRequestCycle)`,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -366,6 +372,7 @@ describe('a pod whose attempt failed', () => {
       scenario: 'A node joins. After that, a pod is popped. Its attempt sees the node, but the pod does not fit.',
       rule: 'A pod whose attempt has seen all changes so far waits for the next one.',
       source: `${QUEUE} (moveRequestCycle)`,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -386,6 +393,7 @@ describe('a pod whose attempt failed', () => {
       scenario: 'An unschedulable pod gets a condition from the scheduler itself; later its user adds a toleration.',
       rule: 'Only a change of spec or labels can help the pod. The status is written by the scheduler itself.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -410,6 +418,7 @@ describe('a pod whose attempt failed', () => {
         'A pod is unschedulable, and its back-off has ended. An event brings it with a new resourceVersion. The input shows what else differs.',
       rule: 'Only a change of spec or labels can help the pod. Such a change may add, replace or remove something.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const web = pod('web')
@@ -447,6 +456,7 @@ describe('a pod whose attempt failed', () => {
       scenario: 'The pods web and db are unschedulable. The labels of web change.',
       rule: 'Only the pod that has changed is tried again. For the others, the cluster is as it was.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       const queue = new SchedulingQueue()
@@ -463,6 +473,7 @@ describe('a pod whose attempt failed', () => {
       scenario: 'A pod has failed. While it waits, an event brings it with a new resourceVersion.',
       rule: 'The next attempt sees the newest version of the pod, also if the change did not wake it.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       for (const why of ['error', 'unschedulable'] as const) {
@@ -484,6 +495,7 @@ describe('a pod whose attempt failed', () => {
         'A pod failed for the fourth time at 0 s, so its back-off is 8 s. Its labels are patched at 1 s and at 2 s.',
       rule: 'After another event about it, a pod keeps its attempts and its back-off.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     () => {
       for (const why of ['error', 'unschedulable'] as const) {
@@ -530,6 +542,7 @@ describe('any sequence of calls', () => {
         'For two simulated hours, pods are added, popped, returned and woken at random. Then nothing changes any more.',
       rule: 'Every pod that was added and not yet scheduled is in exactly one place, and is popped in the end.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     (context) => {
       const seed = 3101
@@ -586,6 +599,7 @@ describe('any sequence of calls', () => {
         'The pod shop/db has the priority 1, shop/job has -1, and the others have none. Their attempts overlap. The time begins at 0 ms.',
       rule: 'A failed pod is ready after its back-off. An unschedulable one also needs a change that its attempt has not seen, or five minutes. Of the ready pods, the first by goesBefore is next, and of equal new pods the one that was added first.',
       source: QUEUE,
+      waitsFor: MOVE_ALL,
     },
     (context) =>
       checkSequences<QueueCall>(context, {
