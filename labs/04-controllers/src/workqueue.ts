@@ -27,7 +27,8 @@ export class Workqueue {
 
   /**
    * The object with this key has changed. If the key is waiting already, it keeps its place. A time that was set by
-   * `addAfter` stays. This can be called at any moment, also between `take` and `done` of the same key.
+   * `addAfter` stays. This can be called at any moment, also between `take` and `done` of the same key. You can leave
+   * that case for later, because its tests wait until you have written `done`.
    *
    * @lab 4.2 Add a key
    */

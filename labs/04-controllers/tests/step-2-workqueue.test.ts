@@ -8,6 +8,8 @@ import { checkSequences, type Tell } from '#testing/sequences.ts'
 
 /** More keys than any test adds. */
 const MOST_KEYS = 10
+/** A key that is added again after `take` needs all of `add`, `take` and `done`, in the learner's own design. */
+const DONE = 'Workqueue.done'
 
 /** Takes keys until there is none. */
 function drain(queue: Workqueue, nowMs = 0): string[] {
@@ -73,6 +75,7 @@ describe('the queue', () => {
       scenario: 'A worker has taken a. Then a is added twice, and another worker asks for a key.',
       rule: 'No two workers have the same key, and no change is lost: the key comes out once more.',
       source: 'client-go util/workqueue/queue.go: Add, Get, Done',
+      waitsFor: DONE,
     },
     () => {
       const queue = new Workqueue()
@@ -180,6 +183,7 @@ describe('addAfter', () => {
       scenario: 'The key late is due at 100 ms. The key busy is added again each time that it was processed.',
       rule: 'A key whose time has come does not wait forever, however busy the queue is.',
       source: 'client-go util/workqueue/delaying_queue.go: waitingLoop',
+      waitsFor: DONE,
     },
     () => {
       const queue = new Workqueue()
@@ -225,6 +229,7 @@ labTest(
     scenario: 'The key a is added with a delay of 500 ms, and then without a delay. It is taken and done at 100 ms.',
     rule: 'addAfter is used if some time must pass, for example until a pod is available. So the key must come out again at that time.',
     source: 'client-go util/workqueue/delaying_queue.go: Add does not touch what waits',
+    waitsFor: DONE,
   },
   () => {
     const queue = new Workqueue()
@@ -266,6 +271,7 @@ labTest(
       'While a worker has the key a, it gets a delay of 500 ms, and is then added. It is done, taken, and done again.',
     rule: 'A time that was set by addAfter stays, even if the key comes out earlier for another reason.',
     source: 'client-go util/workqueue/delaying_queue.go',
+    waitsFor: DONE,
   },
   () => {
     const queue = new Workqueue()
@@ -412,6 +418,7 @@ labTest(
     scenario: 'Three keys are added, added with a delay, taken and done at random. The time begins at 0 ms.',
     rule: 'A key that was added, or whose delay has ended, comes out once and in its turn, but never while a worker has it.',
     source: 'client-go util/workqueue/doc.go',
+    waitsFor: DONE,
   },
   (context) =>
     checkSequences<QueueCall>(context, {
