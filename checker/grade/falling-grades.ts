@@ -145,7 +145,7 @@ function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: Graded
   const exact = wider.find((each) => each.steps.length === steps.length && each.partOf === undefined)
   // Several assignments can share a step.
   const whole = exact ?? wider.findLast((each) => each.setup?.file === setup.file) ?? wider.at(-1)
-  const parts = all.filter((each) => includesAll(steps, each.steps))
+  const parts = all.filter((each) => each.partOf === undefined && includesAll(steps, each.steps))
   return whole ?? parts.find((largest) => parts.every((each) => includesAll(largest.steps, each.steps)))
 }
 

@@ -146,6 +146,14 @@ describe('a grade that was written', () => {
     expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
   })
 
+  it('is not compared with the next week, which shares a step that was graded again', async () => {
+    annAndBob(RIGHT, 1)
+    await run(`all.zip ${FLAGS}`)
+    await run(`all.zip ${FLAGS.replace('3.3,3.4', '3.4')}`)
+    annAndBob(codeOf('3.1'), 8)
+    expect(await run(`all.zip ${FLAGS.replace('3.3,3.4', '3.1,3.4')}`)).toEqual({ 101: '10', 102: '10' })
+  })
+
   it('falls with newer code, but not because a newer upload lacks a step', async () => {
     put('week.yaml', FILE)
     annAndBob(RIGHT, 1)
