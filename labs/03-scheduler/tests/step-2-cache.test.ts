@@ -77,7 +77,7 @@ describe('the requests of a pod', () => {
     'sidecar containers are added to the app containers and to later init containers',
     {
       scenario:
-        'First comes an init container with 1 CPU, then a sidecar with 300m, then an init container with 1 CPU. The app container requests 500m, or 2 CPUs.',
+        'First comes an init container with 1 CPU, then a sidecar with 300m, then an init container with 1 CPU. The app container requests 500m, or 2 CPUs. Two more pods have two sidecars each.',
       rule: 'A sidecar keeps running. With a small app container, the peak is the second init container plus the sidecar: 1300m. With an app container of 2 CPUs, it is the app container plus the sidecar: 2300m.',
       source: 'KEP-753',
     },

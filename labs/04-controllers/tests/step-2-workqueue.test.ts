@@ -324,18 +324,19 @@ describe('the rate limiter', () => {
     },
     () => {
       const bucket = new TokenBucket()
-      const waits = Array.from({ length: 103 }, () => rounded(bucket.reserveMs(0)))
+      const waits = Array.from({ length: 103 }, () => bucket.reserveMs(0))
       const afterTwoSeconds = rounded(bucket.reserveMs(2_000))
       const later = Array.from({ length: 102 }, () => rounded(bucket.reserveMs(3_600_000)))
       expect({
-        'the longest wait of the first 100': Math.max(...waits.slice(0, 100)),
-        'the next three': waits.slice(100),
-        'after 2 s: three were owed, 20 came': afterTwoSeconds,
+        'the longest wait of the first 100': rounded(Math.max(...waits.slice(0, 100))),
+        // A wait in seconds would be shown as 0 if it were rounded.
+        'the next three, in milliseconds': waits.slice(100).map((ms) => (ms > 0 && ms < 1 ? ms : rounded(ms))),
+        'after 2 s, in which 20 new tokens have come': afterTwoSeconds,
         'after an hour, the 100th to the 102nd': later.slice(99),
       }).toEqual({
         'the longest wait of the first 100': 0,
-        'the next three': [100, 200, 300],
-        'after 2 s: three were owed, 20 came': 0,
+        'the next three, in milliseconds': [100, 200, 300],
+        'after 2 s, in which 20 new tokens have come': 0,
         'after an hour, the 100th to the 102nd': [0, 100, 200],
       })
     },

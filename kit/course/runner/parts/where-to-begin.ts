@@ -54,8 +54,8 @@ export function guessStart(outcome: StepOutcome, code: LabCode, reason: string):
 export function beginAmongShared(first: Part, parts: readonly Part[], code: LabCode): Findings {
   const others = parts.filter(({ symbol }) => symbol !== first.symbol)
   const why =
-    `This is a guess. You store data in ${nameState(ownStateOf(code, parts))}, which is fine. But our code does not ` +
-    'use that, so it cannot stand in for a single one of your functions.'
+    `This is a guess. You store data in ${nameState(ownStateOf(code, parts))}, which is fine. But we find the wrong ` +
+    'function by replacing yours with ours, one at a time, and ours do not know that data.'
   return { isUnclear: true, candidates: others.length > 0 ? [first, ...others] : [], start: { part: first, why } }
 }
 
