@@ -152,12 +152,12 @@ describe('npm run etcd', () => {
   )
 
   it(
-    'runs your lab, and says for which steps the solution stands in',
+    'runs your lab, and says that the solution stands in for an untouched one',
     async () => {
       const port = String(await basePort())
       const mine = join(directory, 'mine')
       const own = kept(etcd('--data-dir', mine, '--client-port', port, '--members', '1', '--mine'))
-      await own.said(/Lab 1 \(etcd with Raft\): the solution stands in/)
+      await own.said(/Lab 1 \(etcd with Raft\): you have written nothing/)
       own.child.kill('SIGTERM')
       expect(await own.exit()).toBe(0)
     },
