@@ -9,6 +9,7 @@
  * The lists of the kit's own tests are in `kit/testing/test-lists.ts`.
  */
 
+import { relative } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { readCatalog } from '#course/catalog.ts'
 import { labProjects } from '#course/runner/testing/lab-projects.ts'
@@ -26,7 +27,9 @@ const ownProjects = labProjects(
 )
 
 /** An editor lists all tests that it finds. So the kit's own are there only if the command asks for them. */
-const namesKitTest = process.argv.slice(2).some((arg) => /(^|[\\/])(kit|checker)([\\/]|$)/.test(arg))
+const namesKitTest = process.argv
+  .slice(2)
+  .some((arg) => /^(authoring|checker|cli|kit|tests)([\\/]|$)/.test(relative(repositoryRoot, arg)))
 const wantsKitTests = isNpmTest || Boolean(process.env.LAB_MINE) || namesKitTest
 
 sayWhatIsJudged()

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '#testing/eventually.ts'
-import { createSmallRepository, type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { createSmallRepository, type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 
 let small: SmallRepository
 let place: string
@@ -21,7 +21,7 @@ afterAll(() => {
 })
 
 function start() {
-  const args = ['kit/workshop/cli/start.mjs', 'checker', join(place, 'class'), '--out', join(place, 'out'), '--trust']
+  const args = ['cli/start.mjs', 'checker', join(place, 'class'), '--out', join(place, 'out'), '--trust']
   const env = { ...process.env, TMPDIR: join(place, 'temporary'), VITEST: undefined, VITEST_POOL_ID: undefined }
   return spawn(process.execPath, args, { cwd: small.root, stdio: 'ignore', env })
 }

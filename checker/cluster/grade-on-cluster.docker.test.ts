@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import Dockerode from 'dockerode'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 import { makeClass } from '../make-class.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { NAMESPACE } from './job.ts'
@@ -27,7 +27,7 @@ afterAll(async () => {
 }, 5 * MINUTES)
 
 function check(out: string, ...options: string[]): ChildProcess {
-  const command = ['kit/workshop/cli/start.mjs', 'checker', join(place, 'class'), '--step', '6.1']
+  const command = ['cli/start.mjs', 'checker', join(place, 'class'), '--step', '6.1']
   const env = { ...process.env, VITEST: undefined, VITEST_POOL_ID: undefined }
   return spawn(process.execPath, [...command, '--out', join(place, out), ...options], { env, stdio: 'ignore' })
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
-import { writeFiles } from '#verification/testing/small-repository.ts'
+import { writeFiles } from '#tests/testing/small-repository.ts'
 import { findCode } from './find-code.ts'
 import { RejectedSubmission, takeIn } from './take-in.ts'
 

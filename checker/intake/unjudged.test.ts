@@ -1,4 +1,4 @@
-/** Code that arrives and is not judged. `kit/workshop/cli/checker/classes` tries combinations of these cases. */
+/** Code that arrives and is not judged. `cli/checker/classes` tries combinations of these cases. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'

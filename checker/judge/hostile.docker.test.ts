@@ -13,8 +13,8 @@ import Dockerode from 'dockerode'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createRandom } from '#testing/simulators/random.ts'
-import { createSmallRepository, type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { createRandom } from '#simulators/random.ts'
+import { createSmallRepository, type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { gradeOne } from '../grade/grade.ts'
 import type { StepGrade } from '../shared/results.ts'
 import { hostileSubmissions } from './hostile-submissions.ts'
@@ -58,7 +58,7 @@ describe('the checker', { timeout: 120_000 }, () => {
     const place = join(temporary, 'class')
     const queue = readFileSync(join(repositoryRoot, 'solutions', LAB, 'queue.ts'), 'utf8')
     for (const name of ['ann', 'eve']) writeFiles(join(place, name), { [`labs/${LAB}/src/queue.ts`]: queue })
-    const args = ['kit/workshop/cli/start.mjs', 'checker', place, '--step', '3.1', '--format', 'json']
+    const args = ['cli/start.mjs', 'checker', place, '--step', '3.1', '--format', 'json']
     const env = { ...process.env, VITEST: undefined, VITEST_POOL_ID: undefined }
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: repositoryRoot, env })
     const { isolation, submissions } = JSON.parse(stdout) as {

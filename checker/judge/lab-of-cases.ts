@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { runStubs } from '#course/stubs/command.ts'
-import { type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 
 /** The default seed of the tests. */
 export const LAB_SEED = 7
@@ -59,7 +59,7 @@ function testOf(number: number, wantsError = false): string {
     ? 'expect(() => answer(a, b)).toThrow()'
     : 'expect(answer(a, b)).toEqual({ sum: a + b })'
   return `import { expect, it } from 'vitest'
-import { createRandom } from '#testing/simulators/random.ts'
+import { createRandom } from '#simulators/random.ts'
 import { answer } from '#scheduler/case-${number}.ts'
 
 it('adds', () => {

@@ -47,6 +47,7 @@ const COPIED = [
   'kit',
   'solutions',
   'checker',
+  'cli',
   'package.json',
   'package-lock.json',
   'tsconfig.json',

@@ -7,7 +7,7 @@
 import type { Lab } from '#course/catalog.ts'
 import { type Change, smallChangesOf } from '#course/small-changes.ts'
 import { type Declaration, parseFile } from '#course/stubs/declarations.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { KitParts } from '../judge/pristine-tree.ts'
 import type { StepGrade } from '../shared/results.ts'
 import type { Submission } from '../shared/submission.ts'

@@ -13,7 +13,7 @@ import { gracePeriodSeconds } from '#kubelet/termination.ts'
 import { usableEndpoints } from '#proxy/endpoints.ts'
 import { backoffMs } from '#scheduler/queue.ts'
 import { normalizeScores } from '#scheduler/scores/normalize.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 
 export interface Question {
   readonly step: string

@@ -1,5 +1,5 @@
 /**
- * Mutants: plausible wrong solutions, stored as find-and-replace entries in `checker/mutants/NN-name.yaml`. The tests
+ * Mutants: plausible wrong solutions, stored as find-and-replace entries in `authoring/mutants/NN-name.yaml`. The tests
  * of a step must catch all of its mutants.
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -39,10 +39,10 @@ export interface Mutant {
 export function readMutants(root: string, labs: readonly Lab[]): { mutants: Mutant[]; problems: string[] } {
   const mutants: Mutant[] = []
   const problems: string[] = []
-  const folder = join(root, 'checker', 'mutants')
+  const folder = join(root, 'authoring', 'mutants')
   for (const lab of labs) {
     const path = join(folder, `${lab.name}.yaml`)
-    const about = (error: unknown) => `checker/mutants/${lab.name}.yaml: ${(error as Error).message}`
+    const about = (error: unknown) => `authoring/mutants/${lab.name}.yaml: ${(error as Error).message}`
     let entries: unknown
     try {
       entries = existsSync(path) ? parseYaml(readFileSync(path, 'utf8')) : []
@@ -60,7 +60,7 @@ export function readMutants(root: string, labs: readonly Lab[]): { mutants: Muta
   const stray = existsSync(folder)
     ? listFolder(folder).filter((name) => !existsSync(join(root, 'labs', name.replace(/\.yaml$/, ''))))
     : []
-  problems.push(...stray.map((name) => `checker/mutants/${name} belongs to no lab`))
+  problems.push(...stray.map((name) => `authoring/mutants/${name} belongs to no lab`))
   return { mutants, problems }
 }
 

@@ -7,7 +7,7 @@ import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Fault } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { oneLine } from './one-line.ts'
 import type { Route, Traffic } from './traffic.ts'
 

@@ -18,7 +18,7 @@ const FOLDERS = [
   'kit/cluster',
   'kit/incidents',
   'kit/simulation',
-  'kit/testing/simulators',
+  'kit/simulators',
   ...Object.values(LAB_OF).flatMap((lab) => [`labs/${lab}/given`, `solutions/${lab}`]),
 ]
 const SOURCE = /(?<!\.test)\.ts$/

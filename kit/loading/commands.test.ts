@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { writeFiles } from '#verification/testing/small-repository.ts'
+import { writeFiles } from '#tests/testing/small-repository.ts'
 import { compileCommand } from './commands.mjs'
 
 let parent: string

@@ -28,7 +28,7 @@ import type { ApiResponse, RequestHandler, WatchStreamEvent } from '#kit/contrac
 import type { Entropy } from '#kit/contracts/entropy.ts'
 import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
-import { requestOf } from '#testing/simulators/memory-client.ts'
+import { requestOf } from '#simulators/memory-client.ts'
 import type { Recorder } from './journal.ts'
 import { GATEWAY, type Machine } from './machine.ts'
 import type { Request } from './moves.ts'

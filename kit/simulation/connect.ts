@@ -9,7 +9,7 @@ import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-service
 import { parseIp } from '#kit/api/ip-address.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { type Packet, type RecentClients, type Walk, walkPacket } from '#testing/simulators/packet-walk.ts'
+import { type Packet, type RecentClients, type Walk, walkPacket } from '#simulators/packet-walk.ts'
 import type { Machine } from './machine.ts'
 import type { Parts } from './parts.ts'
 import { seededRandom } from './seeded-entropy.ts'

@@ -8,7 +8,7 @@
  * Source: FoundationDB's simulator; TigerBeetle's VOPR.
  */
 import type { Timer } from '#kit/contracts/clock.ts'
-import { EventQueue } from '#testing/simulators/event-queue.ts'
+import { EventQueue } from '#simulators/event-queue.ts'
 
 /** Why the present event happens. An event inherits it from the event that planned it. */
 export interface Origin {

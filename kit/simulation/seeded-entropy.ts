@@ -3,7 +3,7 @@
  * little as possible in the others.
  */
 import type { Entropy } from '#kit/contracts/entropy.ts'
-import { createRandom, type Random } from '#testing/simulators/random.ts'
+import { createRandom, type Random } from '#simulators/random.ts'
 
 /** @param purpose names the sequence: "kube-scheduler" */
 export function seededRandom(seed: number, purpose: string): Random {

@@ -71,9 +71,9 @@ export const FILES_LEFT_OUT: readonly string[] = [
   'kit/cluster/tests/public-apps.docker.test.ts',
   'kit/cluster/tests/sleep.wire.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
-  'kit/verification/simulation/engines.wire.test.ts',
-  'kit/verification/simulation/examples.wire.test.ts',
-  'kit/verification/soak/cluster.wire.test.ts',
+  'tests/simulation/engines.wire.test.ts',
+  'tests/simulation/examples.wire.test.ts',
+  'tests/soak/cluster.wire.test.ts',
 ]
 
 /**
@@ -107,17 +107,17 @@ export const TESTS_LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   ],
   'kit/pages/shop/page.wire.test.ts': ['plays a fault on a click, beside the code of before'],
   // CI runs these under Wine, and `.ci/portable` runs them on each system.
-  'kit/verification/first-day.wire.test.ts': [
+  'tests/first-day.wire.test.ts': [
     'passes a shop lesson',
     'solves an incident',
     'starts a cluster, rolls out a Deployment, kills a component, and stops the cluster',
   ],
-  'kit/workshop/cli/incident.wire.test.ts': ['lets the player fix a copy of the scheduler'],
-  'kit/workshop/cli/lesson.wire.test.ts': [
+  'cli/incident.wire.test.ts': ['lets the player fix a copy of the scheduler'],
+  'cli/lesson.wire.test.ts': [
     'says if the code is the cause in a shop lesson, offers ours, and lets the lesson be skipped',
   ],
-  'kit/workshop/edition/edition.wire.test.ts': ['gives full points for a right solution, and runs a cluster with it'],
-  'kit/workshop/edition/package.wire.test.ts': ['passes the tests in Vitest'],
+  'cli/edition/edition.wire.test.ts': ['gives full points for a right solution, and runs a cluster with it'],
+  'cli/edition/package.wire.test.ts': ['passes the tests in Vitest'],
 }
 
 export type Sweep = keyof typeof SAMPLES

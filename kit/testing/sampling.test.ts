@@ -9,7 +9,7 @@ import { beginSampling, describeLeftOut, keptTestsPattern, sample } from './samp
 
 const folder = mkdtempSync(join(tmpdir(), 'sampling-'))
 const log = join(folder, 'log')
-const tests = ['kit', 'checker', 'labs']
+const tests = ['kit', 'checker', 'cli', 'tests', 'authoring', 'labs']
   .flatMap((top) => listFiles(join(root, top), true).map((path) => `${top}/${path}`))
   .filter((path) => path.endsWith('.test.ts'))
 

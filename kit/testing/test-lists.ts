@@ -3,16 +3,16 @@
  * `samples.ts` lists what CI leaves out of the slow tests.
  */
 
-export const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
+export const everything = ['labs/*/tests/**/*.test.ts', '{authoring,checker,cli,kit,tests}/**/*.test.ts']
 /** These replace modules with `vi.mock`. So each gets its own process, in which Vite loads the modules. */
 export const alone = [
-  'kit/workshop/gate/windows.test.ts',
-  'kit/verification/*/interrupted-*.test.ts',
-  'kit/verification/soak/simulation-report.test.ts',
+  'authoring/gate/windows.test.ts',
+  'tests/*/interrupted-*.test.ts',
+  'tests/soak/simulation-report.test.ts',
   'kit/cluster/programs/small-program.test.ts',
   'kit/cluster/operations/control-component.test.ts',
   'kit/simulation/terminal/explain-decision.test.ts',
-  'kit/workshop/cli/checker/classes/*.test.ts',
+  'cli/checker/classes/*.test.ts',
 ]
 /** Minutes of CPU time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 export const slow = [
@@ -23,23 +23,23 @@ export const slow = [
   'kit/cluster/{small,host,network,readiness}/*.docker.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
   'checker/lessons-in-sandbox.test.ts',
-  'kit/workshop/cli/{incident,lesson}.wire.test.ts',
+  'cli/{incident,lesson}.wire.test.ts',
   'kit/pages/dashboard/dashboard.wire.test.ts',
-  'kit/testing/simulators/etcd-members.test.ts',
-  'kit/verification/apiserver/{hostile-connections,streams.wire}.test.ts',
-  'kit/verification/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
-  'kit/verification/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
-  'kit/verification/etcd/{soak,soak-mutants}.test.ts',
-  'kit/verification/{first-day,folder-accidents,folder-sequences,pasted-readme}.wire.test.ts',
-  'kit/verification/guides/*.docker.test.ts',
-  'kit/verification/kubelet/{containerd,private-images,volume-walls}.docker.test.ts',
-  'kit/verification/released/later-day.wire.test.ts',
-  'kit/verification/soak/{cluster.wire,soak}.test.ts',
-  'kit/workshop/cli/{first-step,green-parts}.test.ts',
-  'kit/workshop/cli/{harm,keep-work,solution,stuck}.test.ts',
-  'kit/workshop/gate/{mutants,green-run,part-marks,released-steps,released-work}.test.ts',
+  'kit/simulators/etcd-members.test.ts',
+  'tests/apiserver/{hostile-connections,streams.wire}.test.ts',
+  'tests/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
+  'tests/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
+  'tests/etcd/{soak,soak-mutants}.test.ts',
+  'tests/{first-day,folder-accidents,folder-sequences,pasted-readme}.wire.test.ts',
+  'tests/guides/*.docker.test.ts',
+  'tests/kubelet/{containerd,private-images,volume-walls}.docker.test.ts',
+  'tests/released/later-day.wire.test.ts',
+  'tests/soak/{cluster.wire,soak}.test.ts',
+  'cli/{first-step,green-parts}.test.ts',
+  'cli/{harm,keep-work,solution,stuck}.test.ts',
+  'authoring/gate/{mutants,green-run,part-marks,released-steps,released-work}.test.ts',
   // It repeats `npm run typecheck` and `npm run lint`, which contributors run before a commit.
-  'kit/workshop/gate/source.test.ts',
+  'authoring/gate/source.test.ts',
 ]
 /**
  * Slow tests that load a simulated cluster or an API server. They share their processes, so that these modules are
@@ -57,25 +57,25 @@ export const slowShared = [
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/simulation/terminal/terminal.test.ts',
   'kit/simulation/workloads/scenario.test.ts',
-  'kit/verification/apiserver/kubectl/create-each-kind.wire.test.ts',
-  'kit/verification/apiserver/kubectl/{discovery,change}.wire.test.ts',
-  'kit/verification/apiserver/{counting.wire,kms-upstream.wire,internal-errors}.test.ts',
-  'kit/verification/controllers/example-operator.wire.test.ts',
-  'kit/verification/controllers/polling-operator.test.ts',
-  'kit/verification/guides/page-terminal.test.ts',
-  'kit/verification/lessons/no-false-notes.test.ts',
-  'kit/verification/recordings/controllers/more-scenarios.test.ts',
-  'kit/verification/recordings/kubectl/page-kubectl.wire.test.ts',
-  'kit/verification/released/controller-games.test.ts',
-  'kit/verification/shop/lessons.test.ts',
-  'kit/verification/simulation/{engines,examples}.wire.test.ts',
-  'kit/verification/small/first-week.test.ts',
-  'kit/verification/small/other-shapes-nodes.test.ts',
-  'kit/verification/small/others-in-big-cluster.test.ts',
-  'kit/verification/small/released-designs.test.ts',
-  'kit/verification/soak/simulation.test.ts',
-  'kit/workshop/gate/{demos,figures,lesson-variants}.test.ts',
-  'kit/workshop/switches/replay.test.ts',
+  'tests/apiserver/kubectl/create-each-kind.wire.test.ts',
+  'tests/apiserver/kubectl/{discovery,change}.wire.test.ts',
+  'tests/apiserver/{counting.wire,kms-upstream.wire,internal-errors}.test.ts',
+  'tests/controllers/example-operator.wire.test.ts',
+  'tests/controllers/polling-operator.test.ts',
+  'tests/guides/page-terminal.test.ts',
+  'tests/lessons/no-false-notes.test.ts',
+  'tests/recordings/controllers/more-scenarios.test.ts',
+  'tests/recordings/kubectl/page-kubectl.wire.test.ts',
+  'tests/released/controller-games.test.ts',
+  'tests/shop/lessons.test.ts',
+  'tests/simulation/{engines,examples}.wire.test.ts',
+  'tests/small/first-week.test.ts',
+  'tests/small/other-shapes-nodes.test.ts',
+  'tests/small/others-in-big-cluster.test.ts',
+  'tests/small/released-designs.test.ts',
+  'tests/soak/simulation.test.ts',
+  'authoring/gate/{demos,figures,lesson-variants}.test.ts',
+  'authoring/switches/replay.test.ts',
 ]
 /**
  * In these slow tests, a browser talks to a server. They begin when all tests with Docker have ended: containers change
@@ -90,8 +90,8 @@ export const slowPages = [
  * These slow tests install packages, perhaps through a proxy with a certificate authority of its own. One of them opens
  * a site, so they run together with `slowPages`.
  */
-export const slowInstalls = ['kit/workshop/cli/node-versions.wire.test.ts', 'kit/workshop/edition/*.wire.test.ts']
-export const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
+export const slowInstalls = ['cli/node-versions.wire.test.ts', 'cli/edition/*.wire.test.ts']
+export const docker = ['{labs,kit,checker,cli,tests,authoring}/**/*.docker.test.ts']
 /**
  * Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute.
  */
@@ -112,4 +112,4 @@ export const LONGEST = [
 ]
 /** These start processes of their own. */
 export const LONG =
-  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/workshop\/(cli|update)\/|\/gate\/(source|lessons|red-run|released|green-run)/
+  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/cli\/|\/gate\/(source|lessons|red-run|released|green-run)/

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import type { EndpointSlice } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { startServer } from '#verification/apiserver/testing/start-server.ts'
+import { startServer } from '#tests/apiserver/testing/start-server.ts'
 import { publishDns } from './publish-dns.ts'
 
 it('leads pods to the name server, also after a start at another port', async () => {

@@ -10,9 +10,9 @@ import Dockerode from 'dockerode'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventually } from '#testing/eventually.ts'
 import { missingTools, skipWithout } from '#testing/tools.ts'
-import { startDesktopProxy } from '#verification/testing/desktop-proxy.ts'
-import { filtersBridges, makeBaseImage, mayStartEngine, startOtherEngine } from '#verification/testing/other-engine.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { startDesktopProxy } from '#tests/testing/desktop-proxy.ts'
+import { filtersBridges, makeBaseImage, mayStartEngine, startOtherEngine } from '#tests/testing/other-engine.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 import { PAUSE_IMAGE } from '../images/recipes.ts'
 import { CLUSTER_LABEL, networkName } from '../network/network.ts'
 
@@ -25,7 +25,7 @@ const FLAGS = ['--name', name, '--detach', '--etcd-members', '1']
 /** Rejects unless the exit code is 0. */
 async function npmRun(...args: string[]): Promise<string> {
   const env = { ...process.env, NO_COLOR: '1' }
-  const { stdout } = await promisify(execFile)(process.execPath, ['kit/workshop/cli/start.mjs', ...args], { env })
+  const { stdout } = await promisify(execFile)(process.execPath, ['cli/start.mjs', ...args], { env })
   return stdout
 }
 

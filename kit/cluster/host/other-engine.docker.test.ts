@@ -7,14 +7,14 @@ import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
 import { localProcesses } from '#pages/dashboard/local-processes.ts'
 import { eventually } from '#testing/eventually.ts'
 import { missingTools, skipWithout } from '#testing/tools.ts'
-import { makeBaseImage, mayStartEngine, startOtherEngine } from '#verification/testing/other-engine.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { makeBaseImage, mayStartEngine, startOtherEngine } from '#tests/testing/other-engine.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
 import { type ImageFile, tarStream } from '../images/root-filesystem.ts'
 import { clusterVolumes } from './host-volume.ts'
 
 const WITHIN_MS = 180_000
-const START = 'kit/workshop/cli/start.mjs'
+const START = 'cli/start.mjs'
 const BASE_IMAGE = 'test-base:1'
 const name = `other-${process.pid}`
 let memberFlags = ['--etcd-members', '1']

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
-import { writeFiles } from '#verification/testing/small-repository.ts'
+import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
+import { writeFiles } from '#tests/testing/small-repository.ts'
 import { otherClusterWarning } from './other-cluster.ts'
 
 const WARNING = `In a terminal without the kit's KUBECONFIG, kubectl talks to another cluster: "work".`

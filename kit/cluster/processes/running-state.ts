@@ -37,8 +37,13 @@ export function readState({ root, stateFile }: ClusterDirectory): ClusterState |
   return isWhole && isOwn ? state : undefined
 }
 
-/** The folders for a supervisor's program, as TypeScript and compiled. Its command line names one of them. */
-const SUPERVISOR_PROGRAMS = ['kit/workshop/cli/', '.lab/commands/'].map((folder) => join(repositoryRoot, folder))
+/**
+ * The folders for a supervisor's program: as TypeScript, as TypeScript of an earlier release, and compiled. Its command
+ * line names one of them.
+ */
+const SUPERVISOR_PROGRAMS = ['cli/', 'kit/workshop/cli/', '.lab/commands/'].map((folder) =>
+  join(repositoryRoot, folder),
+)
 
 /** Supervisors of earlier versions have no socket, and a program that cleans up temporary files may have removed it. */
 async function hasSupervisor({ supervisorPid, controlSocket }: ClusterState): Promise<boolean> {

@@ -5,7 +5,7 @@ import Dockerode from 'dockerode'
 import { afterAll, expect, it } from 'vitest'
 import { eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 import { readJsonFile } from '../data/cluster-directory.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import type { ClusterLayout } from '../network/layout.ts'
@@ -23,7 +23,7 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
 
   it("serves a page through the proxy's rules, has logs, rolls, and leaves nothing behind", async () => {
     const docker = new Dockerode()
-    const finale = spawn(process.execPath, ['kit/workshop/cli/start.mjs', 'finale', '--name', cluster.directory.name])
+    const finale = spawn(process.execPath, ['cli/start.mjs', 'finale', '--name', cluster.directory.name])
     let output = ''
     for (const stream of [finale.stdout, finale.stderr]) stream.on('data', (text) => (output += text))
     await eventually(async () => expect(output).toContain('Ctrl-C stops everything'), WITHIN_MS)

@@ -12,7 +12,7 @@ import Dockerode from 'dockerode'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith, itWith } from '#testing/tools.ts'
-import { createTestCluster, despiteElections, isRunning } from '#verification/testing/test-cluster.ts'
+import { createTestCluster, despiteElections, isRunning } from '#tests/testing/test-cluster.ts'
 
 const name = `e2e-${process.pid}`
 const { directory, up, down, kubectl, state, npmScript, forget } = createTestCluster(name)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 
 const { up, down, kubectl, forget, directory } = createTestCluster(`dual-stack-${process.pid}`, () => [
   '--ip-family',

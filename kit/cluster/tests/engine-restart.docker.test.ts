@@ -17,7 +17,7 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { eventually } from '#testing/eventually.ts'
 import { skipWithout } from '#testing/tools.ts'
-import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
+import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 
 const LIMIT_MS = 400_000

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 
 const { up, down, kubectl, forget } = createTestCluster(`examples-${process.pid}`)
 

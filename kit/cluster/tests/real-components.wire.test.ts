@@ -14,7 +14,7 @@ import type { BindingObject, RoleObject } from '#apiserver/auth/role-objects.ts'
 import { freePort, type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { missingTools, skipWithout, type Tool } from '#testing/tools.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 import { programFile } from '../components/bundle-programs.ts'
 import type { Program } from '../components/components.ts'
 
@@ -115,7 +115,7 @@ describe('real components', skipWithout(missingTools(NEEDED)), () => {
       await eventually(() => kubectl(admin, 'get', '--raw', '/readyz'))
       const scheduler = kubeconfig(ofPki('kube-scheduler.kubeconfig'))
       // As users do.
-      const run = ['kit/workshop/cli/start.mjs', 'cluster', 'run']
+      const run = ['cli/start.mjs', 'cluster', 'run']
       start(process.execPath, ...run, 'kube-scheduler', '--kubeconfig', scheduler)
       const manager = kubeconfig(ofPki('kube-controller-manager.kubeconfig'))
       startOurs('kube-controller-manager', '--kubeconfig', manager, '--leader-elect=false', ...signing)

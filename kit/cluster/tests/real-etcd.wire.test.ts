@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#tests/testing/test-cluster.ts'
 
 describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
   let etcd: RealEtcd | undefined

@@ -6,7 +6,7 @@ import { afterAll, expect, it } from 'vitest'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 
 const name = `stubs-${process.pid}`
-const run = (...args: string[]) => promisify(execFile)(process.execPath, ['kit/workshop/cli/start.mjs', ...args])
+const run = (...args: string[]) => promisify(execFile)(process.execPath, ['cli/start.mjs', ...args])
 
 afterAll(async () => {
   await run('cluster', 'down', '--name', name)

@@ -1,5 +1,5 @@
 /**
- * The version of Kubernetes whose API the kit has. `kit/verification/recordings/upstream/README.md` says what else a
+ * The version of Kubernetes whose API the kit has. `tests/recordings/upstream/README.md` says what else a
  * newer version needs.
  */
 export const API_LEVEL = { major: '1', minor: '32' } as const

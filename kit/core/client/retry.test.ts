@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
+import { VirtualClock } from '#simulators/virtual-clock.ts'
 import { StatusError } from '../api/status-error.ts'
 import { ConnectionError } from '../contracts/api-client.ts'
 import type { Transport } from './rest-client.ts'

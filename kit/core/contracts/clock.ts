@@ -1,5 +1,5 @@
 /**
- * Time as a dependency. Loops take a Clock; tests give them `VirtualClock` (kit/testing/simulators/virtual-clock.ts) and move time by hand.
+ * Time as a dependency. Loops take a Clock; tests give them `VirtualClock` (kit/simulators/virtual-clock.ts) and move time by hand.
  */
 export interface Clock {
   /** Milliseconds since the Unix epoch. */

@@ -2,7 +2,7 @@
  * All that the API server asks of etcd: six of etcd's v3 calls, with the fields that matter.
  *
  * Two stores keep this contract: labs/02-apiserver/given/storage/etcd-key-value-store.ts over etcd's gRPC (ours of lab
- * 1 or the real one), and kit/testing/simulators/etcd-store.ts in memory, for tests. Both pass the same suite.
+ * 1 or the real one), and kit/simulators/etcd-store.ts in memory, for tests. Both pass the same suite.
  *
  * Words are etcd's. The store has one `revision`, which every change raises by one; a key remembers the revision of its
  * last change as `modRevision`. Values are text (JSON).

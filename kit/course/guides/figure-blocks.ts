@@ -1,4 +1,4 @@
-/** How a guide holds a figure. `kit/workshop/gate/guide-figures.ts` generates the text between the two comments. */
+/** How a guide holds a figure. `authoring/gate/guide-figures.ts` generates the text between the two comments. */
 import { EPILOGUE, INDEX, LAST_PART_FILES, PROLOGUE } from './reading-path.ts'
 
 /** The group is the figure's name, such as "4.3 obvious". */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { writeFiles } from '#verification/testing/small-repository.ts'
+import { writeFiles } from '#tests/testing/small-repository.ts'
 import { folderOf, lessonFiles } from './read-chapters.ts'
 import { readShopLessons } from './shop/read-shop-lessons.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest'
-import { createSmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { createSmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { importsToWrite } from './wrong-imports.ts'
 
 const FILE = 'labs/03-scheduler/src/filters/own.ts'

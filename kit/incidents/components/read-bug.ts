@@ -1,5 +1,5 @@
 /**
- * Reads the bug that a scenario names from `checker/mutants`. Only for Node. An edition and the installed package have
+ * Reads the bug that a scenario names from `authoring/mutants`. Only for Node. An edition and the installed package have
  * no mutants.
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -12,15 +12,15 @@ import { type Bug, CODE_FOLDERS } from './bug.ts'
 type Entry = Readonly<Record<'step' | 'name' | 'file' | 'find' | 'replace', string>>
 
 export function hasBugs(root: string): boolean {
-  return existsSync(join(root, 'checker', 'mutants'))
+  return existsSync(join(root, 'authoring', 'mutants'))
 }
 
 /** @param mutant its step and its name: "3.4/advice-forbids" */
 export function readBug(root: string, mutant: string): Bug {
   const folder = Object.values(CODE_FOLDERS)[Number.parseInt(mutant, 10) - 1]
-  const entries = parseYaml(readFileSync(join(root, 'checker', 'mutants', `${folder}.yaml`), 'utf8')) as Entry[]
+  const entries = parseYaml(readFileSync(join(root, 'authoring', 'mutants', `${folder}.yaml`), 'utf8')) as Entry[]
   const entry = entries.find(({ step, name }) => `${step}/${name}` === mutant)
-  if (!entry) throw new Error(`There is no mutant ${mutant} in checker/mutants.`)
+  if (!entry) throw new Error(`There is no mutant ${mutant} in authoring/mutants.`)
   if ('prepare' in entry) throw new Error(`An incident cannot use ${mutant}, because it changes several places.`)
   const path = `${folder}/${entry.file}`
   const find = entry.find.replace(/\n$/, '')

@@ -11,7 +11,7 @@ export interface BugStory
     'namespace' | 'report' | 'cluster' | 'routes' | 'files' | 'commands' | 'setUp' | 'check'
   > {
   readonly component: keyof typeof CODE_FOLDERS
-  /** In `checker/mutants`: its step and its name, such as "3.4/advice-forbids". */
+  /** In `authoring/mutants`: its step and its name, such as "3.4/advice-forbids". */
   readonly mutant: string
   /** The function that the mutant changes, and its file in the component's folder. */
   readonly place: readonly [name: string, file: string]

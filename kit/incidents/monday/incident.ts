@@ -2,7 +2,7 @@
  * Monday: the cluster is empty, and a ticket asks to put the shop into production. Nothing is broken, so there is only
  * one cause. The ticket has two halves, and the check tells the second one when the first is done.
  */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Explanation, Incident, IncidentScenario } from '../incident.ts'
 import { check } from './check.ts'
 import { Customers } from './customers.ts'

@@ -1,5 +1,5 @@
 /** The names that a seed can give an application. The front serves the customers, and asks the back. */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Route } from '../traffic.ts'
 
 export interface Company {

@@ -64,7 +64,7 @@ export function readBook(root: string, labs: readonly Lab[], guides: readonly Gu
     path: pages.filter(({ isInDepth }) => !isInDepth),
     extensions: twins.filter((twin) => !pages.some(({ file }) => file === twin.file)),
     appendices: existsSync(join(root, INDEX.source)) ? [pageOfStop(root, INDEX, twins)] : [],
-    hasPuzzles: existsSync(join(root, 'checker/puzzles')),
+    hasPuzzles: existsSync(join(root, 'authoring/puzzles')),
   }
 }
 

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
-import type { Outputs } from '#verification/guides/guide-commands.ts'
-import { PROMISED_OUTPUTS } from '#verification/guides/promised-outputs.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import type { Outputs } from '#tests/guides/guide-commands.ts'
+import { PROMISED_OUTPUTS } from '#tests/guides/promised-outputs.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 const PROMISES: Outputs = Object.assign({}, ...Object.values(PROMISED_OUTPUTS))
 /** These are the blocks between a question and the task. */

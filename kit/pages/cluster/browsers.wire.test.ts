@@ -14,8 +14,8 @@ import { BROWSERS } from '#testing/browsers.ts'
 import { sample } from '#testing/sampling.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { editorIn } from '#tests/testing/editor-in-browser.ts'
 
 /** The block of lab 4 in which a pod loses its label, and leaves its ReplicaSet. */
 const GUIDE = readFileSync(join(repositoryRoot, 'labs/04-controllers/README.md'), 'utf8')

@@ -5,8 +5,8 @@ import type { Page } from 'puppeteer-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 const HOSTILE = '<img src=x onerror=document.title=1>'
 

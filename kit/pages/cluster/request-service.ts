@@ -7,7 +7,7 @@ import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Connection } from '#simulation/connect.ts'
 import type { SimulatedNode } from '#simulation/machine.ts'
-import type { MetRule, Packet, Walk } from '#testing/simulators/packet-walk.ts'
+import type { MetRule, Packet, Walk } from '#simulators/packet-walk.ts'
 import { objectId } from '../picture/overview.ts'
 import type { ServiceAnswer, ServiceRequest } from './messages.ts'
 

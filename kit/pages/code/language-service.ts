@@ -58,7 +58,7 @@ const PREFERENCES: ts.UserPreferences = {
   includeCompletionsForModuleExports: true,
   importModuleSpecifierPreference: 'non-relative',
   importModuleSpecifierEnding: 'js',
-  autoImportFileExcludePatterns: ['/labs/*/tests', '/kit/testing', '/node_modules'],
+  autoImportFileExcludePatterns: ['/labs/*/tests', '/kit/testing', '/kit/simulators', '/node_modules'],
 }
 
 export async function run({ chunks, roots }: LanguageInput, host: Host): Promise<void> {

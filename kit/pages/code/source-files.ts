@@ -12,7 +12,7 @@ import { LIB_FOLDER } from '../course-data/source-address.ts'
 /** Texts by path from the root. */
 export type Sources = ReadonlyMap<string, string>
 
-const KIT_FOLDERS = ['kit/core', 'kit/testing', 'kit/cluster', 'kit/simulation', 'kit/examples']
+const KIT_FOLDERS = ['kit/core', 'kit/simulators', 'kit/testing', 'kit/cluster', 'kit/simulation', 'kit/examples']
 /** The kit's own tests, and a teacher's hidden ones. */
 const NOT_SHOWN = /^kit\/.*\.test\.ts$|^labs\/[^/]+\/tests\/hidden\//
 /** What the files of learners can import. */

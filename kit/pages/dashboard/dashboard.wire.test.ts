@@ -4,7 +4,7 @@ import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { type CommandRun, createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
+import { type CommandRun, createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
 import type { ClusterView } from './cluster-view.ts'
 
 // The running cluster needs Linux.

@@ -9,8 +9,8 @@ import { showsHarm } from '#course/runner/demos/harm.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 /**
  * Runs the tests as soon as the page has its button, and stops the page at the verdict. Otherwise, each page would

@@ -18,9 +18,9 @@ import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
 import { sample } from '#testing/sampling.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn, solutionText } from '#verification/testing/editor-in-browser.ts'
-import { ELECTION } from '#verification/testing/step-1-1.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { editorIn, solutionText } from '#tests/testing/editor-in-browser.ts'
+import { ELECTION } from '#tests/testing/step-1-1.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 
 let folder: string

@@ -88,7 +88,7 @@ export interface ExaminedStep extends Pick<JudgedStep, 'report' | 'passedParts' 
 /** The limit of a test becomes hours, so that it does not time out during a pause. */
 const DEBUGGER_FACTOR = 1_000
 /** The modules that are the learner's, or may have imported one that is. */
-const DEPENDS_ON_LEARNER = /^(labs|solutions|kit\/(testing|simulation|cluster))\//
+const DEPENDS_ON_LEARNER = /^(labs|solutions|kit\/(testing|simulators|simulation|cluster))\//
 
 export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const { lab, step, tasks, files, only, solutions } = toRun

@@ -1,6 +1,6 @@
 /**
  * Where the headings of released pages are now, so that old links keep working. If you rename or remove a heading,
- * add its address here. `kit/verification/released/site-addresses.txt` lists what was released.
+ * add its address here. `tests/released/site-addresses.txt` lists what was released.
  */
 const MOVED: Readonly<Record<string, string>> = {
   'architecture.html#data-and-identities': 'architecture.html#identities',

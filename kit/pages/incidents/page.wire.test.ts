@@ -11,8 +11,8 @@ import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 /** Each check of the ticket plays a release and a drain, which takes minutes on a busy machine. */
 const TWO_CHECKS = { timeout: 600_000 }

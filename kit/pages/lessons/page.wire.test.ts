@@ -14,10 +14,10 @@ import { BROWSERS } from '#testing/browsers.ts'
 import { sample } from '#testing/sampling.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
-import { RELEASED_LESSONS } from '#verification/testing/released-lessons.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { editorIn } from '#tests/testing/editor-in-browser.ts'
+import { RELEASED_LESSONS } from '#tests/testing/released-lessons.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 let folder: string
 beforeAll(async () => {

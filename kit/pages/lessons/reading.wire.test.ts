@@ -3,9 +3,9 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { editorIn } from '#tests/testing/editor-in-browser.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 const { lessons } = readChapters().find(({ id }) => id === 'scheduler')!
 /** In this lesson, events are late, and a third pod is bound to a node for two. */

@@ -4,7 +4,7 @@
  * The lines become a function in a module of their own, which our solution calls. So they see only the names that the
  * puzzle offers, they cannot clash with ours, and their line numbers are the editor's.
  *
- * Each puzzle is a file in `checker/puzzles`, named after its step. Its texts may have `code` in backticks.
+ * Each puzzle is a file in `authoring/puzzles`, named after its step. Its texts may have `code` in backticks.
  * The file also has the fields of `TrailTexts` in `trail.ts`.
  */
 import { type Figure, hasHarm } from '#course/runner/demos/figure.ts'

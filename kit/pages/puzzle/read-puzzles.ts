@@ -28,11 +28,11 @@ const IMPORT = "import { required, yourLines } from '#pages/puzzle/your-lines.ts
 
 export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] {
   const read = (path: string) => parseYaml(readFileSync(join(root, path), 'utf8'))
-  const fileOf = (step: string) => `checker/puzzles/${step}.yaml`
+  const fileOf = (step: string) => `authoring/puzzles/${step}.yaml`
   return labs.flatMap((lab) => {
     const steps = lab.steps.filter(({ id }) => existsSync(join(root, fileOf(id))))
     if (steps.length === 0) return []
-    const mutants = read(`checker/mutants/${lab.name}.yaml`) as MutantEntry[]
+    const mutants = read(`authoring/mutants/${lab.name}.yaml`) as MutantEntry[]
     const figures = JSON.parse(readFileSync(join(root, figuresFile(guideOf(lab))), 'utf8'))
     return steps.map((step) => {
       const { call, secondDesign, wrong, ...texts } = read(fileOf(step.id)) as PuzzleFile

@@ -1,4 +1,4 @@
-/** The trail: all puzzles, with code or with switches, in the order of `checker/puzzles/trail.yaml`. */
+/** The trail: all puzzles, with code or with switches, in the order of `authoring/puzzles/trail.yaml`. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
@@ -45,7 +45,7 @@ export function puzzlePage({ id }: TrailStop): string {
 /** Empty in an edition. */
 export function readTrail(root: string, sources: readonly PuzzleSource[]): Trail {
   if (sources.length === 0) return []
-  const read = (name: string) => parseYaml(readFileSync(join(root, `checker/puzzles/${name}.yaml`), 'utf8'))
+  const read = (name: string) => parseYaml(readFileSync(join(root, `authoring/puzzles/${name}.yaml`), 'utf8'))
   const levels = Object.entries(read('trail') as object) as [Level, string[]][]
   return levels.flatMap(([level, ids]) =>
     ids.map((id) => {

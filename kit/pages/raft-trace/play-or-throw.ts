@@ -1,8 +1,8 @@
 /** Plays a scenario of lab 1 for a test. A run that fails leaves a page that shows it. */
 import { join } from 'node:path'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
-import { LAST_FEW } from '#testing/simulators/raft/recorder.ts'
-import { type CreateCore, playScenario, type RaftScenario } from '#testing/simulators/raft/scenario.ts'
+import { LAST_FEW } from '#simulators/raft/recorder.ts'
+import { type CreateCore, playScenario, type RaftScenario } from '#simulators/raft/scenario.ts'
 import { writeTracePage } from './trace-page.ts'
 
 /** The path of a run's page, from the repository's root. */

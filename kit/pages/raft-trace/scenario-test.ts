@@ -4,10 +4,10 @@
 import { createRaftState } from '#etcd/given/raft/create-state.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import type { SimulatorOptions } from '#simulators/raft/options.ts'
+import type { RaftScenario } from '#simulators/raft/scenario.ts'
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import type { SimulatorOptions } from '#testing/simulators/raft/options.ts'
-import type { RaftScenario } from '#testing/simulators/raft/scenario.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { playOrThrow } from './play-or-throw.ts'
 
 /** The code under test, as a simulation starts it. */

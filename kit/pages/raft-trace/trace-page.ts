@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { RaftTrace } from '#testing/simulators/raft-trace.ts'
+import type { RaftTrace } from '#simulators/raft-trace.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { viewCode, viewStyle } from './trace-view-files.ts'
 

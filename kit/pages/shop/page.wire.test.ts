@@ -12,8 +12,8 @@ import { BROWSERS } from '#testing/browsers.ts'
 import { sample } from '#testing/sampling.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { editorIn } from '#tests/testing/editor-in-browser.ts'
 
 const scheduler = readChapters(root)[0]!
 const stub = generateStubTree(root, scheduler.lab).files.get('small-scheduler.ts')

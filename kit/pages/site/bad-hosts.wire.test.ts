@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { openBrowser } from '#testing/open-browser.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
 import { serveSite } from './serve-site.ts'
 
 describeWith(['chromium'], 'a bad host', () => {

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readingPath } from '#course/guides/reading-path.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
 import { readingPage } from '../book/book.ts'
 import { parseSourceAddress } from '../course-data/source-address.ts'
 import { unseenSteps } from '../course-data/unseen-steps.ts'
@@ -56,7 +56,7 @@ describe('the site', () => {
 
   it('has each page and heading of a release, or knows its new place (if not: moved-headings.ts)', () => {
     // Each line has a page, and then the anchors of its headings.
-    const list = readFileSync(new URL('../../verification/released/site-addresses.txt', import.meta.url), 'utf8')
+    const list = readFileSync(new URL('../../../tests/released/site-addresses.txt', import.meta.url), 'utf8')
     const released = list
       .trim()
       .split(/\r?\n/)

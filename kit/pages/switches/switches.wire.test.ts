@@ -3,8 +3,8 @@ import type { Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { LAST_PART_CHAPTERS } from '#course/guides/book-chapters.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#verification/testing/built-site.ts'
-import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { builtSite } from '#tests/testing/built-site.ts'
+import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 
 const GOAL = '.sw-with-goal'
 

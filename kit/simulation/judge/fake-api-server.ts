@@ -1,5 +1,5 @@
 /**
- * The API server of a fake cluster: the test double of `kit/testing/simulators`, on simulated time. It answers the
+ * The API server of a fake cluster: the test double of `kit/simulators`, on simulated time. It answers the
  * requests that the small API server of lab 2 answers, and fails the scene for any other. Its faults can hit a single
  * kind or request.
  */
@@ -11,9 +11,9 @@ import type { ApiCall } from '#kit/client/rest-client.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { Channel } from '#kubelet/given/fake-runtime/channel.ts'
-import { answerTo, parseTarget } from '#testing/simulators/api-server/answer.ts'
-import { type SimStore, storeName } from '#testing/simulators/api-server/store.ts'
-import { follow } from '#testing/simulators/api-server/watch.ts'
+import { answerTo, parseTarget } from '#simulators/api-server/answer.ts'
+import { type SimStore, storeName } from '#simulators/api-server/store.ts'
+import { follow } from '#simulators/api-server/watch.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
 import type { Caller, Judge } from './judge.ts'

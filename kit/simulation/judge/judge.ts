@@ -5,7 +5,7 @@
  */
 import { describeError, type Log } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
-import { createRandom } from '#testing/simulators/random.ts'
+import { createRandom } from '#simulators/random.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { withUnhandledRejections } from '../unhandled-rejections.ts'

@@ -1,15 +1,15 @@
-/** The test double of `kit/testing/simulators` without sockets. Each message takes a millisecond of simulated time. */
+/** The test double of `kit/simulators` without sockets. Each message takes a millisecond of simulated time. */
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
 import { type ApiCall, createRestClient } from '#kit/client/rest-client.ts'
 import { type ApiClient, ConnectionError } from '#kit/contracts/api-client.ts'
 import { Channel } from '#kubelet/given/fake-runtime/channel.ts'
+import { parseTarget, type SeenRequest } from '#simulators/api-server/answer.ts'
+import { storeName } from '#simulators/api-server/store.ts'
+import { TestDouble } from '#simulators/api-server/test-double.ts'
+import { follow } from '#simulators/api-server/watch.ts'
 import { describeValue } from '#testing/by-meaning.ts'
-import { parseTarget, type SeenRequest } from '#testing/simulators/api-server/answer.ts'
-import { storeName } from '#testing/simulators/api-server/store.ts'
-import { TestDouble } from '#testing/simulators/api-server/test-double.ts'
-import { follow } from '#testing/simulators/api-server/watch.ts'
 import { queryOf } from './fake-api-server.ts'
 import type { TestWorld } from './test-world.ts'
 

@@ -1,6 +1,7 @@
 /** The scenes of a step as its tests. */
+
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { Judge } from './judge.ts'
 import type { Stages } from './scenes.ts'
 

@@ -5,7 +5,7 @@
 import type { NetworkPolicy, Pod, Service, ServicePort, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
-import { allWalks, isIn, type Packet, type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
+import { allWalks, isIn, type Packet, type RecentClients, walkPacket } from '#simulators/packet-walk.ts'
 import type { SimulatedNode } from '../machine.ts'
 import { POLICY_SYNC_MS } from './network-policies.ts'
 import { type EndRule, type Evidence, type Part, problem } from './rule.ts'

@@ -4,7 +4,7 @@
 import { connectToMembers, type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
-import { MemoryStore } from '#testing/simulators/small-store.ts'
+import { MemoryStore } from '#simulators/small-store.ts'
 import type { EventLoop } from '../event-loop.ts'
 import { REGISTRY, type Recorder } from '../journal.ts'
 import type { Process } from '../process.ts'

@@ -6,7 +6,7 @@
 import type { Message, RaftStatus } from '#etcd/given/raft/messages.ts'
 import type { DiskRecord, Member, SmallRaft } from '#etcd/given/small/member.ts'
 import { restoreRaft } from '#etcd/given/small/restore-raft.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { EventLoop } from '../event-loop.ts'
 import type { Process } from '../process.ts'
 import { seededRandom } from '../seeded-entropy.ts'

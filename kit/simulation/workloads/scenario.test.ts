@@ -1,4 +1,4 @@
-/** A few whole runs. `kit/verification/soak/simulation.test.ts` plays more. */
+/** A few whole runs. `tests/soak/simulation.test.ts` plays more. */
 import { expect, it } from 'vitest'
 import { playScenario } from './scenario.ts'
 

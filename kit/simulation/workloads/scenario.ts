@@ -8,7 +8,7 @@
 import { type CronJob, controllerOf, type Node, type Pod } from '#kit/api/objects.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
-import { createRandom, type Random } from '#testing/simulators/random.ts'
+import { createRandom, type Random } from '#simulators/random.ts'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import type { ClusterOptions } from '../parts.ts'
 import { DELIVERY_MS } from '../rules/fault-log.ts'

@@ -1,7 +1,7 @@
 /** A step of a scenario is something that a user does, or a fault. It becomes moves only when it is played. */
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { type Resource, resourcePath, resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Move } from '../moves.ts'
 import { type Manifest, podSpecOf } from './apps/manifest.ts'

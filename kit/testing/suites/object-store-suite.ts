@@ -9,9 +9,9 @@ import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { type KeyValueEvent, type KeyValueStore, prefixRange } from '#kit/contracts/key-value-store.ts'
+import type { SimEtcdStore } from '#simulators/etcd-store.ts'
 import { eventually } from '../eventually.ts'
 import { labTest } from '../lab-test.ts'
-import type { SimEtcdStore } from '../simulators/etcd-store.ts'
 
 const SOURCE = 'apiserver pkg/storage/testing/store_tests.go'
 

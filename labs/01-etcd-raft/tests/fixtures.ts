@@ -23,10 +23,10 @@ import { expectUnfinishedChange, mayCampaign } from '#etcd/raft/membership.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createCore } from '#pages/raft-trace/scenario-test.ts'
 import { writeTracePage } from '#pages/raft-trace/trace-page.ts'
+import type { SimulatorOptions } from '#simulators/raft/options.ts'
+import { RaftSimulator } from '#simulators/raft/simulator.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { leaveWhenFailing } from '#testing/lab-test.ts'
-import type { SimulatorOptions } from '#testing/simulators/raft/options.ts'
-import { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
 
 /** `'1:a 1:b 2:c'` is a log of three entries; each word is `term:command`. */
 export function entries(text: string, firstIndex = 1): Entry[] {

@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest'
+import type { RaftSimulator } from '#simulators/raft/simulator.ts'
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import type { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { simulate } from './fixtures.ts'
 
 describe('elections under faults', () => {

@@ -2,10 +2,10 @@ import { describe, expect } from 'vitest'
 import type { MemberId } from '#etcd/given/raft/messages.ts'
 import type { RaftFeatures } from '#etcd/given/raft/state.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { TICK_MS } from '#simulators/raft/options.ts'
+import type { RaftSimulator } from '#simulators/raft/simulator.ts'
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { TICK_MS } from '#testing/simulators/raft/options.ts'
-import type { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { simulate } from './fixtures.ts'
 
 const BOTH: RaftFeatures = { preVote: true, checkQuorum: true, leaseReads: false }

@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest'
 import type { RaftFeatures } from '#etcd/given/raft/state.ts'
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { simulate } from './fixtures.ts'
 
 const FEATURES: RaftFeatures = { preVote: true, checkQuorum: true, leaseReads: false }

@@ -1,6 +1,6 @@
 import { beforeEach, describe } from 'vitest'
 import { scenarioTest } from '#pages/raft-trace/scenario-test.ts'
-import { membershipScenarios } from '#testing/simulators/raft/scenarios/membership.ts'
+import { membershipScenarios } from '#simulators/raft/scenarios/membership.ts'
 import { needMembershipParts } from './fixtures.ts'
 
 describe('a cluster whose members change', () => {

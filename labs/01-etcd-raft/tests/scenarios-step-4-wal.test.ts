@@ -1,6 +1,6 @@
 import { describe, expect } from 'vitest'
+import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { seeds } from '#testing/simulators/random.ts'
 import { simulate } from './fixtures.ts'
 
 describe('a cluster on crashing disks', () => {

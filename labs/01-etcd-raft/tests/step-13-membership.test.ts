@@ -3,9 +3,9 @@ import type { MembershipChange } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as membershipModule from '#etcd/raft/membership.ts'
 import { applyChange, expectUnfinishedChange, type Members, proposeChange } from '#etcd/raft/membership.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import {
   appendRequest,
   appendResponse,

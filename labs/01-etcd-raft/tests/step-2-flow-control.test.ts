@@ -3,9 +3,9 @@ import type { AppendResponse, Message } from '#etcd/given/raft/messages.ts'
 import { MAX_MESSAGES_IN_FLIGHT } from '#etcd/given/raft/progress.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { replicate } from '#etcd/raft/replication.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { appendResponse, leaderState, memberState, progressAt, progressOf } from './fixtures.ts'
 
 /** Leader a of term 2 with three entries, which c has too; what it knows of b is what the test says. */

@@ -3,13 +3,13 @@ import { awaitSnapshot, isOldRefusal, noteAccepted, noteSent, probeFrom } from '
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as logModule from '#etcd/raft/log.ts'
 import { appendAsLeader, handleAppendRequest, handleAppendResponse, sendAppend } from '#etcd/raft/replication.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { combinations } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import {
   appendRequest,
   appendResponse,

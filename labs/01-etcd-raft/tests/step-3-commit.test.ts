@@ -1,11 +1,11 @@
 import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as commitModule from '#etcd/raft/commit.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { appendRequest, appendResponse, entries, leaderState, log, member, progressOf } from './fixtures.ts'
 
 const { entriesToApply, followerCommitIndex, leaderCommitIndex, quorumIndex } = withFrozenInputs(commitModule)

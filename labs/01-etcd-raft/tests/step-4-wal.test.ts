@@ -6,11 +6,11 @@ import * as handleReadyModule from '#etcd/server/handle-ready.ts'
 import { encodeRecord, readRecords } from '#etcd/wal/record.ts'
 import * as replayModule from '#etcd/wal/replay.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { appendResponse, entries, onlyMessage, voteRequest } from './fixtures.ts'
 
 const { handleReady } = withFrozenInputs(handleReadyModule)

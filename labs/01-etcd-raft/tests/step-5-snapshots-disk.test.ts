@@ -1,12 +1,12 @@
 import { describe, expect } from 'vitest'
 import type { WalRecord } from '#etcd/wal/replay.ts'
 import * as replayAfterModule from '#etcd/wal/replay-after.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { entries } from './fixtures.ts'
 
 const { dueSnapshot, obsoleteSegments, replayAfter, usableSnapshots } = withFrozenInputs(replayAfterModule)

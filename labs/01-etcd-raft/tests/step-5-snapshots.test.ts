@@ -5,9 +5,9 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import { lastIndex, lastTerm, type RaftLog } from '#etcd/raft/log.ts'
 import * as snapshotModule from '#etcd/raft/snapshot.ts'
 import { replaceLog } from '#etcd/raft/snapshot.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import {
   appendRequest,
   appendResponse,

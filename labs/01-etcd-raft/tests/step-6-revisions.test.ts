@@ -5,11 +5,11 @@ import * as byteRangeModule from '#etcd/mvcc/byte-range.ts'
 import { applyPut, applyRange } from '#etcd/mvcc/operations.ts'
 import * as selectionModule from '#etcd/mvcc/selection.ts'
 import * as versionsModule from '#etcd/mvcc/versions.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, rangeRequest } from '#testing/etcd-requests.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const { isInRange } = withFrozenInputs(byteRangeModule)
 const { selectKvs } = withFrozenInputs(selectionModule)

@@ -3,10 +3,10 @@ import { MvccStore } from '#etcd/given/mvcc/store.ts'
 import type { Change, KeyEvent, WatchCreateRequest } from '#etcd/given/mvcc/types.ts'
 import type { Watcher } from '#etcd/watch/watcher.ts'
 import * as watcherModule from '#etcd/watch/watcher.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, watchRequest } from '#testing/etcd-requests.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const { openWatcher, seenEvent, stepWatcher } = withFrozenInputs(watcherModule)
 

@@ -4,9 +4,9 @@ import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { RequestInfo } from '#kit/contracts/apiserver.ts'
+import { createRandom, type Random } from '#simulators/random.ts'
 import { describeValue } from '#testing/by-meaning.ts'
 import { type LabTestContext, noteInput } from '#testing/lab-test.ts'
-import { createRandom, type Random } from '#testing/simulators/random.ts'
 
 export const NOW = '2026-01-01T00:00:00Z'
 export const NOW_MS = Date.parse(NOW)

@@ -6,8 +6,8 @@ import { serverVersion } from '#apiserver/given/documents/server-version.ts'
 import { createRequestHandler } from '#apiserver/given/handle-request.ts'
 import type { RequestHandler } from '#kit/contracts/apiserver.ts'
 import { TestWorld } from '#simulation/judge/test-world.ts'
-import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
-import { createMemoryClient, memorySender } from '#testing/simulators/memory-client.ts'
+import { createSimEtcdStore } from '#simulators/etcd-store.ts'
+import { createMemoryClient, memorySender } from '#simulators/memory-client.ts'
 import { CLUSTER, serverSuite, USERS } from './server-suite.ts'
 
 describe('the server without extensions, on an etcd in memory', () => {

@@ -5,9 +5,9 @@ import type { QuotaStore } from '#apiserver/counting/quotas.ts'
 import * as quotasModule from '#apiserver/counting/quotas.ts'
 import type { Pod, PodDisruptionBudget, ResourceQuota, Stored } from '#kit/api/objects.ts'
 import type { Amounts } from '#kit/counting/amounts.ts'
+import { type Random, seeds } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { type Random, seeds } from '#testing/simulators/random.ts'
 import { expectRefusal, expectRows, NOW, randomFor, stored } from './fixtures.ts'
 
 const { mayGoUnhealthy, servesNobody, takeDisruption } = withFrozenInputs(disruptionsModule)

@@ -4,12 +4,12 @@ import * as objectStoreModule from '#apiserver/storage/object-store.ts'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import type { KeyValue, TxnRequest, TxnResponse } from '#kit/contracts/key-value-store.ts'
+import { createSimEtcdStore } from '#simulators/etcd-store.ts'
 import { combinations } from '#testing/all-inputs.ts'
 import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
-import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { randomFor, stored } from './fixtures.ts'
 
 const { afterChange, change, creation, decodeObject, encodeObject } = withFrozenInputs(objectStoreModule)

@@ -4,10 +4,10 @@ import { type Delta, InformerStore } from '#controllers/informer-store.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { objectKey } from '#kit/api/objects.ts'
 import type { WatchEvent } from '#kit/contracts/api-client.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { pod } from './support/objects.ts'
 
 const at = (name: string, resourceVersion: number, more: { node?: string; uid?: string } = {}): Stored<Pod> =>

@@ -3,9 +3,9 @@ import { describe, expect } from 'vitest'
 import type { Observation } from '#controllers/leader-election/election.ts'
 import * as electionModule from '#controllers/leader-election/election.ts'
 import type { Lease, Stored } from '#kit/api/objects.ts'
+import { createRandom } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom } from '#testing/simulators/random.ts'
 import { NOW_MS, stored } from './support/objects.ts'
 
 const { electionStep, observe, released } = withFrozenInputs(electionModule)

@@ -5,9 +5,9 @@ import { reconcileJob } from '#controllers/given/job/reconcile.ts'
 import * as jobModule from '#controllers/workloads/job.ts'
 import type { Job, JobSpec, JobStatus, Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
+import { createRandom } from '#simulators/random.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom } from '#testing/simulators/random.ts'
 import { ago, controlledBy, NOW_MS, pod, stored, template } from './support/objects.ts'
 
 const { jobVerdict, podsWanted, ...counting } = withFrozenInputs(jobModule)

@@ -8,10 +8,10 @@ import * as statusModule from '#controllers/deployment/status.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import type { Deployment, DeploymentStatus, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, controlledBy, deployment, NOW_MS, replicaSet, template } from './support/objects.ts'
 
 const { resolveFenceposts } = withFrozenInputs(fencepostsModule)

@@ -14,10 +14,10 @@ import type {
   Service,
   Stored,
 } from '#kit/api/objects.ts'
+import { createRandom, seeds } from '#simulators/random.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, pod, service, stored } from './support/objects.ts'
 
 const { packSlices, recycle } = withFrozenInputs(packModule)

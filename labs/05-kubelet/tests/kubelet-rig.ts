@@ -9,7 +9,7 @@ import { type Log, silentLog } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { createFakeRuntime, type FakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { type KubeletOptions, type RunningKubelet, startKubelet } from '#kubelet/given/kubelet.ts'
-import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
+import { type SimApiServer, startSimApiServer } from '#simulators/api-server.ts'
 import { podWithScript } from './fixtures.ts'
 
 export interface Rig {

@@ -7,8 +7,8 @@
 import type { EndpointSlice, Service } from '#kit/api/objects.ts'
 import type { EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import { mergeRules, type Rules } from '#kit/contracts/proxy-rules.ts'
+import { allWalks, type Packet, type WalkOptions } from '#simulators/packet-walk.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { allWalks, type Packet, type WalkOptions } from '#testing/simulators/packet-walk.ts'
 
 export const config: ProxyConfig = deepFreeze({ clusterCidr: '10.244.0.0/16', nodeIp: '10.244.0.11' })
 

@@ -2,9 +2,9 @@
 import type { ServicePortInfo } from '#kit/contracts/proxy.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import { checkRules } from '#proxy/given/iptables-checks.ts'
+import { allWalks, type Packet, type Walk, type WalkOptions } from '#simulators/packet-walk.ts'
 import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { noteInput } from '#testing/lab-test.ts'
-import { allWalks, type Packet, type Walk, type WalkOptions } from '#testing/simulators/packet-walk.ts'
 import { servicePort } from './fixtures.ts'
 
 /** The packet keeps its source and its destination, and has no mark for masquerading. */

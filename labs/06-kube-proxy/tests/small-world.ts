@@ -18,7 +18,7 @@ import { about, type Finding, inFull } from '#simulation/judge/finding.ts'
 import type { Caller, Check, Judge } from '#simulation/judge/judge.ts'
 import { YOU } from '#simulation/judge/messages.ts'
 import type { Process } from '#simulation/process.ts'
-import { allWalks, type Packet, type WalkWithProbability } from '#testing/simulators/packet-walk.ts'
+import { allWalks, type Packet, type WalkWithProbability } from '#simulators/packet-walk.ts'
 
 export type KubeProxy = (context: Context, iptables: Iptables) => Promise<void>
 /** A connection. The default is TCP to port 80, from a pod. */

@@ -3,10 +3,10 @@ import { mergeRules } from '#kit/contracts/proxy-rules.ts'
 import * as clusterIpModule from '#proxy/cluster-ip.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
+import { createRandom } from '#simulators/random.ts'
 import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
-import { createRandom } from '#testing/simulators/random.ts'
 import {
   config,
   DNS,

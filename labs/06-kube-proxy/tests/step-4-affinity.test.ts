@@ -2,11 +2,11 @@ import { describe, expect } from 'vitest'
 import * as affinityModule from '#proxy/affinity.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
+import { type RecentClients, walkPacket } from '#simulators/packet-walk.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
-import { type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
 import {
   CLIENT_POD,
   config,

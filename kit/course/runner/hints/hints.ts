@@ -14,7 +14,7 @@ import { readLastRun } from './last-run.ts'
 import { countOpened, storeOpened } from './opened-hints.ts'
 
 /** The kit for a class has no solutions. */
-const HAS_SOLUTIONS = existsSync(join(import.meta.dirname, '..', '..', '..', 'workshop', 'cli', 'solution.ts'))
+const HAS_SOLUTIONS = existsSync(join(import.meta.dirname, '..', '..', '..', '..', 'cli', 'solution.ts'))
 const KEY = 'press h'
 
 export interface HintOptions {

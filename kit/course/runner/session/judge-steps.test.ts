@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest'
-import { createSmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { createSmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { readCatalog } from '../../catalog.ts'
 import type { TestOutcome } from '../outcomes/outcome.ts'
 import { summary } from '../reports/lab-report.ts'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { createSmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { createSmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { readCatalog } from '../../catalog.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import { createResultCache } from './result-cache.ts'

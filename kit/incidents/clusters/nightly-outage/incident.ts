@@ -1,7 +1,7 @@
 /** A batch job has a higher priority than production, and the scheduler preempts production for it. */
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

@@ -1,6 +1,6 @@
 /** An admission webhook is down, and the pods that would bring it back need its approval. */
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

@@ -3,7 +3,7 @@
  * machine.
  */
 import type { PodSpec } from '#kit/api/objects.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

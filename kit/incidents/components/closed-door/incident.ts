@@ -1,5 +1,5 @@
 /** A connection that the NetworkPolicies allow is refused. kube-proxy has made wrong rules of them. */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

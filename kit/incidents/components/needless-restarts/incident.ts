@@ -1,6 +1,6 @@
 /** Healthy containers are restarted. The events show that the kubelet does not keep to the probes of the manifest. */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, repeat } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

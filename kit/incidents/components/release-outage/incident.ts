@@ -1,5 +1,5 @@
 /** Each rolling update loses requests. The Deployment controller takes old pods away before new ones are available. */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

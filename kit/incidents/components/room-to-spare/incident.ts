@@ -1,6 +1,6 @@
 /** Pods stay Pending although they fit. The scheduler's event names a reason that the objects do not bear out. */
 import type { PodSpec } from '#kit/api/objects.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

@@ -1,7 +1,7 @@
 /** A release fails, because the API server has stored something else than the manifest says. */
 import type { Container, Deployment } from '#kit/api/objects.ts'
 import { yamlText } from '#kit/yaml.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

@@ -2,7 +2,7 @@
  * A new version is in CrashLoopBackOff. Its last state and its previous log tell who ended it: the program, the kernel
  * or the kubelet.
  */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { type AppOptions, app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

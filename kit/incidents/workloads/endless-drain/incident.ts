@@ -3,7 +3,7 @@
  */
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

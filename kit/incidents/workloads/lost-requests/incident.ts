@@ -3,7 +3,7 @@
  * port, policy.
  */
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

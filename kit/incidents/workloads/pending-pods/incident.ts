@@ -1,6 +1,6 @@
 /** Pods stay Pending. The scheduler's event says why each node is out of the question. */
 import { cpuMillicores } from '#kit/api/quantity.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

@@ -1,5 +1,5 @@
 /** A liveness probe takes a busy server for a dead one. Each restart gives the other pods more load. */
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import {

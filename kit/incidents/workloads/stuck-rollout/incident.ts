@@ -3,7 +3,7 @@
  * pull, probe.
  */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'

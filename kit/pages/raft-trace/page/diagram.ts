@@ -4,8 +4,8 @@
  * Only the visible time span is drawn, so long runs are as fast as short ones.
  */
 import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
-import { describe, isHeartbeat } from '#testing/simulators/raft/sentences.ts'
-import type { RaftTrace, TraceEvent } from '#testing/simulators/raft-trace.ts'
+import { describe, isHeartbeat } from '#simulators/raft/sentences.ts'
+import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { svg } from '../../elements.ts'
 import type { RoleSpan, SentMessage, Timeline } from './timeline.ts'
 

@@ -5,9 +5,9 @@
  * (`#event=12`), for links.
  */
 
-import { clusterAt } from '#testing/simulators/raft/cluster-at.ts'
-import { isHeartbeat, messagesOf, sentenceOf } from '#testing/simulators/raft/sentences.ts'
-import type { RaftTrace, TraceEvent } from '#testing/simulators/raft-trace.ts'
+import { clusterAt } from '#simulators/raft/cluster-at.ts'
+import { isHeartbeat, messagesOf, sentenceOf } from '#simulators/raft/sentences.ts'
+import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { html } from '../../elements.ts'
 import { drawDiagram, spanOf, type View } from './diagram.ts'
 import { memberCards } from './panel.ts'

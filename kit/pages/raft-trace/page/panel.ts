@@ -1,6 +1,6 @@
 /** The state of each member at the selected event: role, term, vote, indexes and log. */
 import type { Entry } from '#etcd/given/raft/messages.ts'
-import type { MemberView } from '#testing/simulators/raft/cluster-at.ts'
+import type { MemberView } from '#simulators/raft/cluster-at.ts'
 import { html } from '../../elements.ts'
 
 /** The number of last entries that are shown. */

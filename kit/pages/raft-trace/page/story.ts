@@ -2,7 +2,7 @@
  * The important events of a run: elections, commits, crashes and partitions.
  */
 import type { MemberId, RaftStatus } from '#etcd/given/raft/messages.ts'
-import type { RaftTrace, TraceEvent } from '#testing/simulators/raft-trace.ts'
+import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { groupsOf } from './timeline.ts'
 
 export interface Moment {

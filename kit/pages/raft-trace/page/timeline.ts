@@ -1,6 +1,6 @@
 /** The time spans of a trace: roles of members, partitions, and messages from sender to receiver. */
 import type { MemberId, Message, Role } from '#etcd/given/raft/messages.ts'
-import type { RaftTrace } from '#testing/simulators/raft-trace.ts'
+import type { RaftTrace } from '#simulators/raft-trace.ts'
 
 export interface RoleSpan {
   readonly member: MemberId

@@ -1,7 +1,7 @@
 /** Applications that end: Jobs and CronJobs. */
 import type { Container } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { type App, type Manifest, manifest } from './manifest.ts'
 import { IMAGE, podTemplate, shell } from './pod-templates.ts'
 

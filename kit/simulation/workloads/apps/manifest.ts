@@ -1,7 +1,7 @@
 /** An application is a list of manifests, which vary with the seed. */
 import type { ApiObject, CronJob, Deployment, Pod, PodSpec } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 
 export interface Manifest {
   readonly resource: Resource

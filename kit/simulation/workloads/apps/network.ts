@@ -1,6 +1,6 @@
 /** Services and NetworkPolicies. Addresses outside the cluster are from the ranges for examples (RFC 5737). */
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { type App, type Manifest, manifest } from './manifest.ts'
 import { OTHER_NAMESPACE, plainPod, replicated, selectorOf } from './pod-templates.ts'
 

@@ -1,7 +1,7 @@
 /** Random pods for the workloads: with or without probes, init containers, sidecars, tolerations and a slow stop. */
 import type { Container, PodSpec, PodTemplateSpec, Probe, Toleration } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Random } from '#testing/simulators/random.ts'
+import type { Random } from '#simulators/random.ts'
 import { type Manifest, manifest } from './manifest.ts'
 
 export const IMAGE = 'brain-and-muscle/demo:1'

@@ -5,7 +5,7 @@
  * `syncDirectory`, its name is: a new name, a changed one, or a deletion. Before that, a crash may leave the old state,
  * the new one, or, inside a file, a mixture.
  *
- * The members use `systemDisk`; tests give them one in memory that simulates failures and crashes (kit/testing/simulators/memory-disk.ts).
+ * The members use `systemDisk`; tests give them one in memory that simulates failures and crashes (kit/simulators/memory-disk.ts).
  */
 import { fdatasync, fdatasyncSync, writeSync } from 'node:fs'
 import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises'

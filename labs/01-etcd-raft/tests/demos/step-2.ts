@@ -1,7 +1,7 @@
 import { probeFrom } from '#etcd/given/raft/progress.ts'
 import { sendAppend } from '#etcd/raft/replication.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { ThreeMembers } from './three-members.ts'
 
 const LANES = ['A', 'B']

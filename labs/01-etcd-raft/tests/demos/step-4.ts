@@ -1,7 +1,7 @@
 import { encodeRecord, readRecords } from '#etcd/wal/record.ts'
 import { replay, type WalRecord } from '#etcd/wal/replay.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import type { Demo } from '#testing/demo.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { entries } from '../fixtures.ts'
 
 export const demo: Demo = {

@@ -3,8 +3,8 @@ import { isUpToDate } from '#etcd/raft/election.ts'
 import { lastIndex, lastTerm } from '#etcd/raft/log.ts'
 import { compactLog, handleInstallSnapshot } from '#etcd/raft/snapshot.ts'
 import { replayAfter } from '#etcd/wal/replay-after.ts'
+import { logText } from '#simulators/raft/describe-log.ts'
 import type { Demo } from '#testing/demo.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { installSnapshot, leaderState, memberState, snapshotOf } from '../fixtures.ts'
 
 function describeLog({ log }: Pick<RaftState, 'log'>): string {

@@ -6,7 +6,7 @@
 import type { Change, KeyValue, Listing, Outcome } from '#kit/contracts/small-store.ts'
 import { about, type Finding } from '#simulation/judge/finding.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
-import { createRandom } from '#testing/simulators/random.ts'
+import { createRandom } from '#simulators/random.ts'
 import { expectChanges } from './expectations.ts'
 import { describeChange, describeItems, type EtcdWorld, type Request, type Watch } from './world.ts'
 

@@ -3,7 +3,7 @@
  * isolated, and would not be.
  *
  * Guarantee: every other field of the kinds that work is read by a component, or only describes its object.
- * `kit/verification/apiserver/field-effects.test.ts` goes through all of them.
+ * `tests/apiserver/field-effects.test.ts` goes through all of them.
  */
 import type { ApiObject, PersistentVolume, PodSpec, StatefulSet } from '#kit/api/objects.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf } from '../schemas/schemas.ts'

@@ -1,8 +1,8 @@
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { type KeyValueStore, singleKey, type TxnRequest } from '#kit/contracts/key-value-store.ts'
+import { createSimEtcdStore } from '#simulators/etcd-store.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 
 const KEY = '/registry/deployments/default/shop'
 const SCALER = 'server 1: scale to 10'

@@ -5,7 +5,7 @@
 
 import type { Item } from '#apiserver/given/small/api.ts'
 import { about } from '#simulation/judge/finding.ts'
-import { createRandom } from '#testing/simulators/random.ts'
+import { createRandom } from '#simulators/random.ts'
 import { create, get, label, list, pod, remove, watch } from './requests.ts'
 import { startWatcher } from './watcher.ts'
 import type { ApiServerWorld, Request } from './world.ts'

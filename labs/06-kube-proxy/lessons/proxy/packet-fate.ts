@@ -1,7 +1,7 @@
 /** What a packet's way means for the client who has sent it. */
 import type { EndpointSlice, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Walk } from '#testing/simulators/packet-walk.ts'
+import type { Walk } from '#simulators/packet-walk.ts'
 import { type Connection, NO_RULE, type ProxyWorld, REFUSED } from '../../tests/small-world.ts'
 
 export interface Fate {

@@ -1,7 +1,7 @@
 /** A world of the proxy in which packets travel slowly, so that a picture can follow them through the rules. */
 import { TABLE_NAMES } from '#kit/contracts/proxy-rules.ts'
 import type { Check } from '#simulation/judge/judge.ts'
-import type { Walk } from '#testing/simulators/packet-walk.ts'
+import type { Walk } from '#simulators/packet-walk.ts'
 import { CHANGE_MS, type Connection, ProxyWorld } from '../../tests/small-world.ts'
 import { type Fate, fateOf } from './packet-fate.ts'
 

@@ -1,5 +1,5 @@
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
-import { allWalks, type Packet } from '#testing/simulators/packet-walk.ts'
+import { allWalks, type Packet } from '#simulators/packet-walk.ts'
 
 /** Where these rules send the packet, and which source the pod sees. */
 export function describeEnds(rules: Rules, sent: Packet): string {

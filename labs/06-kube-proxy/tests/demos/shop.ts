@@ -2,7 +2,7 @@
 import type { EndpointInfo, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import { buildRules } from '#proxy/given/rules.ts'
-import type { Walk } from '#testing/simulators/packet-walk.ts'
+import type { Walk } from '#simulators/packet-walk.ts'
 import { config, endpoint, servicePort } from '../fixtures.ts'
 
 export const SHOP = servicePort({ name: 'default/shop' })

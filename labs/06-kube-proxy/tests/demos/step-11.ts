@@ -1,8 +1,8 @@
 import type { Isolation } from '#kit/contracts/network-policy.ts'
 import { mergeRules } from '#kit/contracts/proxy-rules.ts'
 import { policyRules } from '#proxy/policies/policy-rules.ts'
+import { walkPacket } from '#simulators/packet-walk.ts'
 import type { Demo } from '#testing/demo.ts'
-import { walkPacket } from '#testing/simulators/packet-walk.ts'
 import { OUTSIDER, packet } from '../fixtures.ts'
 import { db, web } from '../policy-fixtures.ts'
 

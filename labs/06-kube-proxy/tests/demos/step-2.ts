@@ -1,6 +1,6 @@
 import type { EndpointInfo } from '#kit/contracts/proxy.ts'
+import { allWalks, type Walk } from '#simulators/packet-walk.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { allWalks, type Walk } from '#testing/simulators/packet-walk.ts'
 import { CLIENT_POD, endpoint, OUTSIDER, packet } from '../fixtures.ts'
 import { PODS, podOf, shopRules } from './shop.ts'
 

@@ -1,8 +1,8 @@
 import { describeError } from '#kit/contracts/log.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import { checkRules } from '#proxy/given/iptables-checks.ts'
+import { allWalks } from '#simulators/packet-walk.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { allWalks } from '#testing/simulators/packet-walk.ts'
 import { NODE, OUTSIDER, packet } from '../fixtures.ts'
 import { PODS, podOf, shopRules } from './shop.ts'
 

@@ -1,5 +1,5 @@
+import { allWalks, type RecentClients, walkPacket } from '#simulators/packet-walk.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { allWalks, type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
 import { packet } from '../fixtures.ts'
 import { podOf, shopRules } from './shop.ts'
 

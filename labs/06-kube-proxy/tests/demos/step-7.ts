@@ -1,8 +1,8 @@
 import type { Flow, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { staleFlows } from '#proxy/stale-flows.ts'
+import { walkPacket } from '#simulators/packet-walk.ts'
 import type { Demo } from '#testing/demo.ts'
-import { walkPacket } from '#testing/simulators/packet-walk.ts'
 import { CLIENT_POD, config, DNS, endpoint, packetFor } from '../fixtures.ts'
 
 const query = { protocol: 'UDP', source: CLIENT_POD, sourcePort: 40_000, destination: DNS.clusterIP, port: 53 } as const

@@ -3,7 +3,7 @@
 import { about, type Finding } from '#simulation/judge/finding.ts'
 import { YOU } from '#simulation/judge/messages.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import type { Walk } from '#testing/simulators/packet-walk.ts'
+import type { Walk } from '#simulators/packet-walk.ts'
 import { NO_RULE, notReady } from '../../../tests/small-world.ts'
 import type { PacketWorld } from '../packet-world.ts'
 import { A, atPort8080, B, C, type DefineScene, expectPods, podsOf, port, SOURCE, serve, WEB } from './moves.ts'

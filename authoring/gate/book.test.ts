@@ -1,0 +1,122 @@
+/** The guides serve three readers: one who only reads, one who writes the code with the folds closed, and a class. */
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { withoutSolutions } from '#cli/edition/guide-files.ts'
+import { gitHubAnchorOf, readCatalog } from '#course/catalog.ts'
+import { coreSteps } from '#course/core.ts'
+import { withoutAnswers } from '#course/guides/folded-answers.ts'
+import {
+  chapterFilesOf,
+  experimentIn,
+  markdownFilesOf,
+  PROLOGUE,
+  readingPath,
+  type Stop,
+  titleOf,
+} from '#course/guides/reading-path.ts'
+import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
+import { generateStubTree } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { listFolder } from '#kit/system/litter.ts'
+
+/** A shorter line, such as `return undefined`, gives nothing away. */
+const TELLING_LENGTH = 30
+const FOR_BUILDERS = /<!-- builder -->[\s\S]*?<!-- \/builder -->/g
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
+const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
+
+it('leads a reader of the Markdown along the main path by its links alone (if not: npm run stubs)', () => {
+  const visited: string[] = []
+  let file = PROLOGUE.source
+  let rest = read(file)
+  for (;;) {
+    const [, title, target, anchor] = /^\*\*Next:\*\* \[(.*)\]\(([^#)]*)#?(.*)\)$/m.exec(rest) ?? []
+    if (!title || visited.includes(title)) break
+    visited.push(title)
+    if (target) file = posix.join(file, '..', target)
+    const sections = read(file).split(/^(?=#+ )/m)
+    const at = anchor ? sections.findIndex((section) => gitHubAnchorOf(titleOf(section)) === anchor) : 0
+    expect(at, `${file}#${anchor}`).toBeGreaterThanOrEqual(0)
+    rest = sections.slice(at).join('')
+  }
+  const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth && stop !== PROLOGUE)
+  const titleIn = ({ shows, source, question, title }: Stop) =>
+    shows === 'experiment' ? titleOf(experimentIn(read(source))) : (question ?? title)
+  expect(visited).toEqual(mainPath.map(titleIn))
+})
+
+describe.each(readCatalog())('the guide of lab $number', (lab) => {
+  const guide = read(`labs/${lab.name}/README.md`)
+  const sectionOf = (id: string) => guide.split(/^(?=## )/m).find((section) => section.startsWith(`## ${id} `))!
+
+  it('has its core and all its Markdown files in the book (if not: book-chapters.ts)', () => {
+    const asked = readingPath(root, [lab]).filter(({ question }) => question?.endsWith('?'))
+    expect(asked.map(({ id }) => id)).toEqual(expect.arrayContaining([...lab.core.steps]))
+    const files = listFolder(join(root, 'labs', lab.name)).filter((name) => name.endsWith('.md'))
+    expect(files.map((name) => `labs/${lab.name}/${name}`).sort()).toEqual(markdownFilesOf(root, lab.name).sort())
+  })
+
+  it.each(chapterFilesOf(root, lab.name))('begins %s with a question, and folds our solution in it', (file) => {
+    expect(read(file)).toMatch(/^# .+\?\n/)
+    expect(withoutAnswers(read(file), '').match(SOLUTION_BLOCK)).toBeNull()
+  })
+
+  it('marks what only a builder needs', () => {
+    expect(guide.match(/<!-- \/?builder -->/g)?.join('')).toMatch(/^(<!-- builder --><!-- \/builder -->)+$/)
+    expect(guide.replace(FOR_BUILDERS, '').match(/^> \*\*(First task|Task ).*/gm)).toBeNull()
+  })
+
+  it('closes each aside before the next heading, so that no link leads into a closed fold', () => {
+    const sections = guide.split(/^##+ /m)
+    const marks = sections.map((section) => section.match(/(?<=<!-- )\/?aside/g)?.join('') ?? '')
+    expect(marks.filter((each) => !/^(aside\/aside)*$/.test(each))).toEqual([])
+  })
+
+  it('links each step to our solution', () => {
+    expect(lab.steps.map(({ id }) => id).filter((id) => !/^Our solution: \[/m.test(sectionOf(id)))).toEqual([])
+  })
+
+  it('ends its core with an experiment', () => {
+    expect(sectionOf(lab.core.steps.at(-1)!)).toMatch(/^### Experiment: /m)
+  })
+
+  it("begins each experiment in the book's own, emptied cluster, and names no other", () => {
+    for (const text of [experimentIn(guide), ...chapterFilesOf(root, lab.name).map(read)]) {
+      expect(text).toContain('down --name book --delete-data\nnpm start -- --name book ')
+      expect(text.match(/(muscle-|bm-|\.cluster\/)default/g)).toBeNull()
+    }
+  })
+
+  it.each(coreSteps(lab))('shows the obvious code of $id failing, and folds ours', ({ id }) => {
+    const section = sectionOf(id).replace(FOR_BUILDERS, '')
+    const closed = withoutAnswers(section, '')
+    expect(closed.match(/<!-- (obvious|figure): .* -->/g) ?? []).toEqual(
+      expect.arrayContaining([`<!-- obvious: ${id} -->`, `<!-- figure: ${id} obvious -->`]),
+    )
+    expect([section, closed].map((text) => text.includes(`<!-- figure: ${id} ours`))).toEqual([true, false])
+    expect([section, closed].map((text) => text.match(SOLUTION_BLOCK) !== null)).toEqual([true, false])
+  })
+
+  const withHarm = lab.steps.filter(({ showsHarm }) => showsHarm)
+
+  it.each(withHarm)('begins $id with a manifest, and shows its obvious code failing', ({ id }) => {
+    const closed = withoutAnswers(sectionOf(id).replace(FOR_BUILDERS, ''), '')
+    expect(closed).toMatch(new RegExp(`\`yaml.*<!-- obvious: ${id} -->.*<!-- figure: ${id} obvious -->`, 's'))
+  })
+
+  it("has no line of these steps' solutions in an edition, also not in the obvious code", () => {
+    const given = new Set([...generateStubTree(root, lab.name).files.values()].flatMap(linesOf))
+    const ours = [...coreSteps(lab), ...withHarm].flatMap(({ files }) =>
+      files.flatMap((file) => linesOf(read(`solutions/${lab.name}/${file}`))),
+    )
+    const secrets = ours.filter(
+      (line) => line.length >= TELLING_LENGTH && !given.has(line) && !line.startsWith('import '),
+    )
+    const foundIn = (text: string) => secrets.filter((line) => text.includes(line))
+    expect(foundIn(guide)).not.toEqual([])
+    expect(markdownFilesOf(root, lab.name).flatMap((file) => foundIn(withoutSolutions(read(file))))).toEqual([])
+    expect(withoutSolutions(guide).match(/\]\(\.\.\/\.\.\/solutions\/.*/g)).toBeNull()
+  })
+})

@@ -1,0 +1,41 @@
+/** The settings in `.vscode` keep the answers out of sight, and kubectl away from other clusters. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { matchesGlob } from 'pathe'
+import { expect, it } from 'vitest'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+
+function readSettings(name: string) {
+  return JSON.parse(readFileSync(join(root, '.vscode', name), 'utf8').replace(/^ *\/\/.*$/gm, ''))
+}
+
+const settings = readSettings('settings.json')
+
+it.each([
+  'solutions/03-scheduler/queue.ts',
+  'authoring/mutants/03-scheduler.yaml',
+  'authoring/puzzles/3.3.yaml',
+  'labs/03-scheduler/lab.yaml',
+  'labs/03-scheduler/lessons/scheduler/01-bind.diff',
+  'labs/03-scheduler/lessons/scheduler/01-bind.md',
+  'kit/incidents/monday/manifest.ts',
+  'kit/incidents/workloads/pending-pods/incident.ts',
+  'kit/examples/shop/shop.yaml',
+  'kit/pages/saved-work/released-7865fecc.fixture.json',
+])('search leaves out the answers in %s', (path) => {
+  const patterns = Object.keys(settings['search.exclude']).flatMap((pattern) => [pattern, `${pattern}/**`])
+  expect(readFileSync(join(root, path), 'utf8')).not.toBe('')
+  expect(patterns.some((pattern) => matchesGlob(path, pattern))).toBe(true)
+})
+
+it.each(['linux', 'osx', 'windows'])("a terminal on %s has the kit's kubeconfig", (system) => {
+  const { KUBECONFIG } = settings[`terminal.integrated.env.${system}`]
+  expect(join(KUBECONFIG.replace(/^\$\{workspaceFolder\}/, root))).toBe(clusterDirectory('default', root).kubeconfig)
+})
+
+it('the debugger steps over the solutions', () => {
+  for (const { skipFiles } of readSettings('launch.json').configurations) {
+    expect(skipFiles).toContainEqual(expect.stringMatching(/^\$\{workspaceFolder\}\/solutions\/\*\*$/))
+  }
+})

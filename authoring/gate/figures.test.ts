@@ -1,0 +1,71 @@
+/**
+ * The gate for the demos that show harm. The obvious code shows harm, and right code of two designs shows none. The
+ * guides have the figures of these runs.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { quickTests, readCatalog } from '#course/catalog.ts'
+import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
+import { markdownFilesOf } from '#course/guides/reading-path.ts'
+import { hasHarm } from '#course/runner/demos/figure.ts'
+import { findDemo } from '#course/runner/demos/find-demo.ts'
+import { showsHarm } from '#course/runner/demos/harm.ts'
+import { playDemo } from '#course/runner/demos/play-demo.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { parseYaml } from '#kit/yaml.ts'
+import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
+import { fillFigures } from './guide-figures.ts'
+import { readCourse } from './read-course.ts'
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+const labs = labsToCheck(readCatalog())
+const course = readCourse(root)
+const steps = labs.flatMap((lab) =>
+  lab.steps.filter((step) => showsHarm(lab, step)).map((step) => ({ id: step.id, lab, step })),
+)
+
+describe.each(steps)('the demo of step $id', ({ lab, step }) => {
+  const source = findDemo(root, lab, step) as { module: string }
+  const play = async (replaced?: ReadonlyMap<string, string>) => (await playDemo(root, source, { replaced })).figures
+
+  async function expectNoHarm(replaced?: ReadonlyMap<string, string>) {
+    const figures = await play(replaced)
+    const exported = read(source.module).match(/(?<=^export const )\w+/gm)!
+    expect(Object.keys(figures).sort(), 'the figures that play without an error').toEqual(exported.sort())
+    expect(Object.values(figures).filter(hasHarm)).toEqual([])
+    return Object.values(figures)
+  }
+
+  it('shows harm with the obvious code', async () => {
+    const mutant = course.mutants.find((each) => each.step.id === step.id && each.changesDemo)!
+    const { demo } = await play(new Map([[join(root, mutant.file), mutant.source]]))
+    expect(hasHarm(demo!), demo!.outcome).toBe(true)
+    expect(demo!.tests).not.toEqual([])
+  })
+
+  it('shows no harm with the solution, and names tests that exist', async () => {
+    const named = (await expectNoHarm()).flatMap(({ tests }) => tests)
+    const tests = quickTests(step).map((path) => read(`labs/${lab.name}/${path}`))
+    expect(named.filter((words) => !tests.some((text) => text.includes(words)))).toEqual([])
+  })
+
+  it('shows no harm with a second design', async () => {
+    const design = parseYaml(read(`tests/second-designs/${lab.name}.yaml`)) as Record<string, string>
+    const toWrite = step.files.filter((file) => read(`solutions/${lab.name}/${file}`).includes(`@lab ${step.id} `))
+    expect(toWrite).not.toEqual([])
+    expect(Object.keys(design)).toEqual(expect.arrayContaining(toWrite))
+    const files = step.files.filter((file) => file in design)
+    await expectNoHarm(new Map(files.map((file) => [join(root, 'solutions', lab.name, file), design[file]!])))
+  })
+})
+
+const guides = labs.flatMap(({ name }) => markdownFilesOf(root, name))
+
+it.each([...guides, ...(isStepChosen() ? [] : AROUND_LABS)])(
+  '%s has current figures (if not: npm run stubs)',
+  async (guide) => {
+    const files = [...(await fillFigures(course, guide, read(guide)))]
+    expect(files.filter(([path, text]) => read(path) !== text).map(([path]) => path)).toEqual([])
+  },
+)

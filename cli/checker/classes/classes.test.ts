@@ -1,0 +1,256 @@
+/**
+ * Generated classes, from the download to `gradebook.csv`: each grade is the true one, or is held back with a question.
+ *
+ * A failure prints its seed and the smallest story. SEED=… tries other classes, and CLASSES=2000 more of them.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, relative } from 'node:path'
+import fc from 'fast-check'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { readTable } from '../../../checker/intake/spreadsheet.ts'
+import { main } from '../../checker.ts'
+import { STAND_INS } from './judge.fixture.ts'
+import {
+  daysLate,
+  HARMLESS_RUNS,
+  type LaterRun,
+  needsNoQuestion,
+  PEOPLE,
+  PERCENT_PER_DAY,
+  passes,
+  type Story,
+  stepsOf,
+  story,
+  truePercent,
+  type Week,
+  withNewUpload,
+} from './story.fixture.ts'
+import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.fixture.ts'
+
+// These take most of a run's time, and decide nothing about these grades.
+vi.mock('../../../checker/intake/deep-files.ts', () => ({
+  setAsideDeepFiles: (deliveries: unknown) => deliveries,
+}))
+vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
+vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
+
+const SEED = Number(process.env.SEED ?? 1)
+const CLASSES = Number(process.env.CLASSES ?? 8)
+const TIMEOUT_MS = CLASSES * 20_000
+
+let place: string
+let printed = ''
+beforeEach(() => {
+  for (const stream of ['log', 'error'] as const) {
+    vi.spyOn(console, stream).mockImplementation((text: string) => {
+      printed += `${text}\n`
+    })
+  }
+})
+afterEach(() => vi.restoreAllMocks())
+
+async function forAll<Input>(inputs: fc.Arbitrary<Input>, numRuns: number, check: (input: Input) => Promise<void>) {
+  const inFreshFolder = async (input: Input) => {
+    const outer = mkdtempSync(join(tmpdir(), 'classes-'))
+    place = join(outer, 'course')
+    await check(input).finally(() => rmSync(outer, { recursive: true, force: true }))
+  }
+  await fc.assert(fc.asyncProperty(inputs, inFreshFolder), { seed: SEED, numRuns })
+}
+
+function put(path: string, content: string | Buffer): string {
+  mkdirSync(dirname(join(place, path)), { recursive: true })
+  writeFileSync(join(place, path), content)
+  return join(place, path)
+}
+
+async function run(...args: string[]): Promise<void> {
+  printed = ''
+  await main([...args, '--out', join(place, 'results'), '--trust'], STAND_INS)
+}
+
+function decisionsOf({ partner, decision }: Week, dueDay: number): string[] {
+  return [
+    `due: 2026-01-${dueDay}T23:59+00:00`,
+    `late: { percent_per_day: ${PERCENT_PER_DAY} }`,
+    partner === 'no pair' ? '' : 'groups: [["101", "102"]]',
+    decision === 'double weight' ? 'weights: { "3.4": 2 }' : '',
+    decision === 'bonus' ? 'bonus: ["3.4"]' : '',
+    decision === 'Ida is excused' ? 'students: { "103": { excused: ["3.4"] } }' : '',
+  ]
+}
+
+/** One week, as the teacher has it on disk. */
+interface Assignment {
+  readonly told: Story
+  readonly number: number
+  readonly file: string
+  readonly decisions: readonly string[]
+}
+
+type Variation = LaterRun | 'names the files in another order'
+
+/** The teacher knows the story, and pastes the printed answer that is true. */
+function answersAbout(student: number, { told, number }: Assignment): string[] {
+  const { id, first } = PEOPLE[student]!
+  const week = told.weeks[number]!
+  if (printed.includes(`owners: { "${first} fixed"`)) return [`owners: { "${first} fixed": "${id}" }`]
+  const offered = [...printed.matchAll(/(To .+):\n\s*(.+)/g)].filter(([, , line]) => line!.includes(`{ "${id}": {`))
+  return offered.flatMap(([, label, line]) => {
+    if (line!.includes('late_days')) {
+      return line!.replace(/late_days: \d+/, `late_days: ${daysLate(told.platform, week, student)}`)
+    }
+    const position = stepsOf(number).findIndex((step) => line!.includes(`points: { "${step}`))
+    const truth = position >= 0 && passes(week, student, position) ? /full points/ : /failure stand/
+    return truth.test(label!) || label!.includes('what it earns') ? line! : []
+  })
+}
+
+function download({ told, number }: Assignment, variation?: Variation) {
+  const order = <Item>(items: Item[]) => (variation === 'names the files in another order' ? items.toReversed() : items)
+  const dueDay = 10 + 7 * number
+  const uploads = uploadsOf(told.weeks[number]!, stepsOf(number), dueDay)
+  const onPlatform = uploads.filter(
+    ({ savedAs, time }) => !savedAs && (variation !== 'takes an earlier download' || time.getHours() <= 10),
+  )
+  const files: Files = Object.fromEntries(order(Object.entries(downloadOf(told.platform, onPlatform, dueDay))))
+  const mails = uploads.flatMap(({ savedAs, content }) => (savedAs ? put(`week-${number}/${savedAs}`, content) : []))
+  const all = put(`week-${number}/submissions.zip`, pack(files, '', timeOf(dueDay + 9, 12)))
+  return {
+    paths: order([all, ...(variation === 'forgets the mail' ? [] : mails)]),
+    gradebook: put('export.csv', gradebookOf(told.platform, onPlatform, told.maximum)),
+  }
+}
+
+/** Returns each student's percentage in the gradebook, which is undefined if the cell is empty. */
+async function grade(assignment: Assignment, variation?: Variation): Promise<(number | undefined)[]> {
+  const { told, number, file, decisions } = assignment
+  const { paths, gradebook } = download(assignment, variation)
+  const column = told.platform === 'Moodle' ? '' : `Grade ${variation === "names last week's column" ? 0 : number}`
+  const hasHiddenTests = told.weeks[number]!.hasHiddenTests && variation !== 'forgets the hidden tests'
+  if (hasHiddenTests) put('hidden/3.4/more.test.ts', '')
+  const oneStep = variation === 'grades one step again' ? ['--step', '3.4', '--again'] : []
+
+  if (told.command === "the assignment's file" && !/forgets the (decisions|hidden)/.test(variation ?? '')) {
+    const subject = [
+      `submissions: ${JSON.stringify(paths.map((path) => relative(place, path)))}`,
+      `steps: ${stepsOf(number).join(', ')}`,
+      `gradebook: export.csv\ncolumn: ${column}\nhidden_tests: ${hasHiddenTests ? 'hidden' : ''}`,
+    ]
+    await run(put(file, [...subject, ...decisions].join('\n')), ...oneStep)
+  } else {
+    const plainFile = told.command === 'options' ? file : 'only-decisions.yaml'
+    const options = [
+      ...(column ? ['--column', column] : []),
+      ...(hasHiddenTests ? ['--hidden', join(place, 'hidden')] : []),
+      ...(variation === 'forgets the decisions' ? [] : ['--overrides', put(plainFile, decisions.join('\n'))]),
+    ]
+    if (oneStep.length > 0) {
+      await run(...paths, ...options.slice(column ? 2 : 0), '--roster', gradebook, ...oneStep)
+      expect(printed).not.toContain('accept: [')
+    }
+    await run(...paths, ...options, '--gradebook', gradebook, '--step', stepsOf(number).join())
+  }
+  const { columns, rows } = readTable(join(place, 'results/gradebook.csv'))
+  const at = columns.findIndex((title) => title.startsWith(column || 'Grade'))
+  const maximum = Number(told.maximum.replace(',', ''))
+  return rows.slice(-PEOPLE.length).map((cells) => (cells[at] ? (100 * Number(cells[at])) / maximum : undefined))
+}
+
+/** @param mayAsk whether a student's grade may be held back */
+function expectTrue(
+  { told, number }: Assignment,
+  cells: readonly (number | undefined)[],
+  mayAsk = (_: number) => false,
+) {
+  for (const [student, cell] of cells.entries()) {
+    if (cell === undefined && mayAsk(student)) continue
+    const where = `week ${number}, ${PEOPLE[student]!.first}\n${printed}`
+    expect(cell, where).toBeCloseTo(truePercent(told, number, student), 1)
+  }
+}
+
+/** An answer can lead to a further question: first whose a file is, and then about its code. */
+async function answerAll(first: Assignment, firstCells: readonly (number | undefined)[]): Promise<Assignment> {
+  let assignment = first
+  let cells = firstCells
+  for (let round = 0; round < 4 && cells.includes(undefined); round++) {
+    const answers = cells.flatMap((cell, student) => (cell === undefined ? answersAbout(student, assignment) : []))
+    const accepted = answers.length > 0 ? [] : (printed.match(/accept: \[.*/g) ?? [])
+    assignment = { ...assignment, decisions: [...assignment.decisions, ...answers, ...accepted] }
+    cells = await grade(assignment)
+  }
+  expectTrue(assignment, cells)
+  return assignment
+}
+
+async function gradeWeek(told: Story, number: number, lastWeek: Assignment | undefined): Promise<Assignment> {
+  const week = told.weeks[number]!
+  const own = { told, number, file: `week-${number}.yaml`, decisions: decisionsOf(week, 10 + 7 * number) }
+  const oldLateDays = lastWeek?.decisions.filter((line) => line.includes('late_days')) ?? []
+  const written = {
+    'a new file': own,
+    'the old file': { ...own, file: 'week-0.yaml', decisions: decisionsOf(week, 10) },
+    'a copy': { ...own, decisions: decisionsOf(week, 10) },
+    'a copy with the new deadline': { ...own, decisions: [...own.decisions, ...oldLateDays] },
+  }[lastWeek ? told.secondDecisions : 'a new file']
+  const cells = await grade(written)
+  expectTrue(written, cells, (student) => !needsNoQuestion(told, number, student))
+  expect(await grade(written, 'names the files in another order'), 'again, in another order').toEqual(cells)
+  let settled = await answerAll(written.decisions[0] === own.decisions[0] ? written : own, cells)
+
+  for (const later of week.laterRuns) {
+    if (later === 'moves all files') {
+      renameSync(place, `${place}-2026`)
+      place = `${place}-2026`
+    }
+    const again = later === 'grades the first week again' ? (lastWeek ?? settled) : settled
+    const laterCells = await grade(again, later)
+    expectTrue(again, laterCells, () => !HARMLESS_RUNS.some((harmless) => harmless === later))
+    if (later === "names last week's column" && number > 0 && told.platform !== 'Moodle') {
+      expect(laterCells, printed).toEqual(PEOPLE.map(() => undefined))
+    }
+  }
+  if (week.laterRuns.length > 0) expectTrue(settled, await grade(settled))
+
+  if (week.newUpload) {
+    const isPlain = week.works[3].event === 'one upload' && week.newUpload[1] !== 'stub' && told.platform !== 'Canvas'
+    const hasAnswers = settled.decisions.some((line) => line.includes('"104"'))
+    settled = { ...settled, told: withNewUpload(told, number) }
+    const newCells = await grade(settled)
+    expectTrue(settled, newCells, (student) => student === 3 && (!isPlain || hasAnswers))
+    settled = await answerAll(settled, newCells)
+  }
+  return settled
+}
+
+it('gives each student the true grade, at once or after a truthful answer', { timeout: TIMEOUT_MS }, async () => {
+  await forAll(story, CLASSES, async (told) => {
+    const settled: Assignment[] = []
+    for (const number of told.weeks.keys()) settled.push(await gradeWeek(told, number, settled[0]))
+
+    if (settled.length === 1) return
+    const { paths, gradebook } = download(settled.at(-1)!)
+    await run(...paths, '--roster', gradebook, '--step', '3.1,3.3,3.4', '--overrides', put('term.yaml', ''))
+    expect(printed).not.toContain('accept: [')
+  })
+})
+
+it('never stores two people under one id without a roster', { timeout: TIMEOUT_MS }, async () => {
+  const archive = fc.constantFrom('final.zip', 'labs.zip', 'abgabe.zip', 'k8s/labs.zip', 'downloads/v2.zip')
+  const folders = fc.record({
+    archives: fc.tuple(archive, archive, archive),
+    named: fc.constantFrom('folders', 'archives'),
+    isOneRun: fc.boolean(),
+  })
+  await forAll(folders, Math.min(CLASSES, 100), async ({ archives, named, isOneRun }) => {
+    const code = pack({ 'queue.ts': '// right' }, 'labs/03-scheduler/src/', timeOf(1, 10))
+    const files = archives.map((name, student) => put(`${PEOPLE[student]!.first}/${name}`, code))
+    const paths = named === 'archives' ? files : files.map((_, student) => join(place, PEOPLE[student]!.first))
+    const runs = isOneRun ? [paths] : paths.map((path) => [path])
+    for (const each of [...runs, ...runs.toReversed()]) await run(...each, '--step', '3.1')
+    const { submissions } = JSON.parse(readFileSync(join(place, 'results/results.json'), 'utf8'))
+    expect(submissions).toHaveLength(archives.length)
+  })
+})

@@ -1,0 +1,369 @@
+/** The teacher's side of a term: an assignment's file, later runs, and mistakes in the teacher's own files. */
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { readTable } from '../../../checker/intake/spreadsheet.ts'
+import { main } from '../../checker.ts'
+import { STAND_INS } from './judge.fixture.ts'
+import { STEPS } from './story.fixture.ts'
+import { type Files, gradebookOf, pack, timeOf } from './uploads.fixture.ts'
+
+// These take most of a run's time, and decide nothing about these grades.
+vi.mock('../../../checker/intake/deep-files.ts', () => ({
+  setAsideDeepFiles: (deliveries: unknown) => deliveries,
+}))
+vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
+vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
+
+const home = process.cwd()
+let place: string
+let printed = ''
+let standIns: typeof STAND_INS
+beforeEach(() => {
+  place = mkdtempSync(join(tmpdir(), 'second-run-'))
+  process.chdir(place)
+  standIns = STAND_INS
+  put('export.csv', gradebookOf('Canvas', [], '100'))
+  for (const stream of ['log', 'error'] as const) {
+    vi.spyOn(console, stream).mockImplementation((text: string) => {
+      printed += `${text}\n`
+    })
+  }
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  process.chdir(home)
+  rmSync(place, { recursive: true, force: true })
+})
+
+const SRC = 'labs/03-scheduler/src/'
+const codeOf = (step: keyof typeof STEPS) => Object.fromEntries(STEPS[step].files.map((path) => [path, '// right']))
+const RIGHT = { ...codeOf('3.3'), ...codeOf('3.4') }
+const WRONG = { ...RIGHT, 'filters/ports.ts': '// wrong' }
+const LATE = 'late: { percent_per_day: 10 }'
+const FILE = 'submissions:\n  - all.zip\nsteps: 3.3, 3.4\ngradebook: export.csv\ncolumn: Grade 0\n'
+const FLAGS = '--step 3.3,3.4 --out results --roster export.csv'
+
+const labs = (files: Files, day = 1, folder = SRC) => pack(files, folder, timeOf(day, 10))
+const read = (path: string) => readFileSync(path, 'utf8')
+const add = (line: string, file = 'week.yaml') => put(file, `${existsSync(file) ? read(file) : ''}\n${line}\n`)
+const download = (entries: Files) => put('all.zip', pack(entries, '', timeOf(20, 10)))
+const annAndBob = (files: Files, day: number) =>
+  download({ [`leeann_101_${day}_labs.zip`]: labs(files, day), [`raybob_102_${day}_labs.zip`]: labs(files, day) })
+
+function put(path: string, content: string | Buffer): void {
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, content)
+}
+
+/** Returns the points by id, with `?` for a grade that is held back. */
+async function run(command = 'week.yaml', results = 'results'): Promise<Record<string, string>> {
+  printed = ''
+  await main([...command.split(' '), '--trust'], standIns)
+  const { rows } = readTable(join(results, 'grades.csv'))
+  return Object.fromEntries(rows.map(([id, , , points]) => [id, points || '?']))
+}
+
+function answer(label: string): string {
+  const lines = printed.split('\n')
+  const at = lines.findIndex((line) => line.includes(label))
+  expect(at, printed).toBeGreaterThan(0)
+  return lines[at + 1]!.trim()
+}
+
+describe("an assignment's file", () => {
+  it('is printed by a first run, and works from any folder', async () => {
+    annAndBob(WRONG, 1)
+    put('results/overrides.yaml', 'weights: { "3.4": 2 }')
+    const first = await run(`all.zip ${FLAGS} --feedback`)
+    put('week.yaml', printed.split('is the whole command:')[1]!)
+    process.chdir('results')
+    expect([first, await run('../week.yaml', '.')]).toEqual(Array(2).fill({ 101: '10', 102: '10' }))
+    expect(printed).toMatch(/Submissions: \.\.\/all\.zip\n.*Steps: 3\.3, 3\.4\n.*Decisions: \.\.\/week\.yaml/)
+    expect(printed).toContain('Reports to upload (2)')
+    expect(read('101.txt')).toContain('Upload: leeann_101_1_labs.zip')
+  })
+
+  it.each([
+    ['week.yaml', `${FILE}rooster: export.csv`, 'has no field "rooster"'],
+    ['week.yaml', FILE.replace('all.zip', 'al.zip'), 'submissions names al.zip, but there is no such file'],
+    ['week.yaml --column Other', FILE, '--column contradicts week.yaml, which says "column: Grade 0"'],
+    ['week.yaml --step 3.1', FILE, '3.1 is not among the steps of week.yaml'],
+    ['week.yaml export.csv', FILE, 'Add export.csv under "submissions" there'],
+    ['week.yaml', LATE, 'week.yaml names no submissions'],
+    ['weak.yaml', FILE, 'There is no file weak.yaml'],
+  ])('refuses "%s" with the cause, before anything is written', async (command, file, cause) => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', file)
+    await expect(run(command)).rejects.toThrow(cause)
+    expect(existsSync('results')).toBe(false)
+  })
+
+  it('judges again what the options choose, keeps all grades, and writes nothing with a seed', async () => {
+    download({ 'leeann_101_1_labs.zip': labs(RIGHT), 'raybob_102_2_labs.zip': labs(WRONG) })
+    put('week.yaml', FILE)
+    await run()
+    const judge = vi.fn(STAND_INS.judgeSubmission)
+    standIns = { ...STAND_INS, judgeSubmission: judge }
+    expect(await run('week.yaml --only 102 --step 3.4')).toEqual({ 101: '15', 102: '5' })
+    expect(judge.mock.calls.map(([, [lab]]) => lab!.steps.map(({ id }) => id))).toEqual([['3.4']])
+
+    const folder = () => readdirSync('results').map((name) => read(join('results', name)))
+    const before = folder()
+    await run('week.yaml --only 102 --step 3.3 --seed 7')
+    expect([folder(), printed]).toEqual([before, expect.stringContaining('0 of 10')])
+  })
+})
+
+describe('a grade that was written', () => {
+  it('is held back without a mailed correction, each time that it is missing', async () => {
+    annAndBob(WRONG, 1)
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    expect(await run(`all.zip 102.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '15' })
+    for (const _ of [1, 2]) expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
+    expect(printed).toContain('Step 3.3 had 10 points, and now has 0: 102.zip was graded before, and is missing now')
+    add(answer('To accept the change'), 'results/overrides.yaml')
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '5' })
+    await run(`all.zip 102.zip ${FLAGS}`)
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
+  })
+
+  it('counts also if a run with only one step has written it', async () => {
+    annAndBob(WRONG, 1)
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    await run(`all.zip ${FLAGS}`)
+    await run(`all.zip 102.zip ${FLAGS.replace('3.3,3.4', '3.3')} --only 102`)
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
+  })
+
+  it('is not compared with the next week, which shares a step that was graded again', async () => {
+    annAndBob(RIGHT, 1)
+    await run(`all.zip ${FLAGS}`)
+    await run(`all.zip ${FLAGS.replace('3.3,3.4', '3.4')}`)
+    annAndBob(codeOf('3.1'), 8)
+    expect(await run(`all.zip ${FLAGS.replace('3.3,3.4', '3.1,3.4')}`)).toEqual({ 101: '10', 102: '10' })
+  })
+
+  it('falls with newer code, but not because a newer upload lacks a step', async () => {
+    put('week.yaml', FILE)
+    annAndBob(RIGHT, 1)
+    await run()
+    download({ 'leeann_101_2_labs.zip': labs(codeOf('3.3'), 2), 'raybob_102_2_labs.zip': labs(WRONG, 2) })
+    expect(await run()).toEqual({ 101: '?', 102: '5' })
+    add(answer('To keep the earlier grade'))
+    expect(await run()).toEqual({ 101: '15', 102: '5' })
+  })
+
+  it.each([
+    { cause: 'The upload is older', change: () => annAndBob(WRONG, 1) },
+    {
+      cause: 'this version of the kit',
+      change: () => {
+        const judgeSubmission: typeof STAND_INS.judgeSubmission = (submission, ...rest) => {
+          const code = new Map(Object.entries(WRONG))
+          return STAND_INS.judgeSubmission(
+            { labs: new Map([...submission.labs.keys()].map((lab) => [lab, code])) },
+            ...rest,
+          )
+        }
+        standIns = { ...STAND_INS, kit: 'new', judgeSubmission }
+      },
+    },
+  ])('needs one answer for the class: $cause', async ({ cause, change }) => {
+    put('week.yaml', FILE)
+    annAndBob(RIGHT, 2)
+    await run()
+    change()
+    expect(await run()).toEqual({ 101: '?', 102: '?' })
+    expect([printed.split(cause).length, read('results/class.html').split(cause).length]).toEqual([2, 2])
+    add(answer('To accept the change'))
+    expect(await run()).toEqual({ 101: '5', 102: '5' })
+  })
+
+  it('follows an edited file, but asks about a lost file even if grades would rise', async () => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', 'students: { "101": { extra: -1 } }\nweights: { "3.4": 2 }')
+    await run(`all.zip ${FLAGS} --overrides week.yaml`)
+    put('week.yaml', 'students: { "101": { extra: -1 } }')
+    expect(await run(`all.zip ${FLAGS} --overrides week.yaml`)).toEqual({ 101: '14', 102: '15' })
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '?', 102: '?' })
+    expect(printed).toContain('decisions in week.yaml, and this run lacks some of them (students: 101: extra: -1)')
+    renameSync('week.yaml', 'moved.yaml')
+    expect(await run(`all.zip ${FLAGS} --overrides moved.yaml`)).toEqual({ 101: '14', 102: '15' })
+  })
+
+  it('follows a line that gives a student another upload', async () => {
+    download({ 'leeann_101_2_labs.zip': labs(RIGHT, 2), 'raybob_102_1_labs.zip': labs(WRONG) })
+    put('week.yaml', FILE)
+    await run()
+    add('owners: { "101": "102", "102": "101" }')
+    expect(await run()).toEqual({ 101: '5', 102: '15' })
+  })
+
+  it('asks about a lost --star-bonus, but not about a line that was deleted', async () => {
+    annAndBob(RIGHT, 1)
+    const file = FILE.replace('3.3, 3.4', '3')
+    put('week.yaml', `${file}star_bonus: true`)
+    await run()
+    put('week.yaml', file)
+    expect(await run()).toEqual({ 101: '15', 102: '15' })
+    await run('week.yaml --star-bonus')
+    expect(await run()).toEqual({ 101: '?', 102: '?' })
+  })
+
+  it('stays when steps are added, and leaves no report in the next assignment', async () => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', `${FILE.replace('3.3, 3.4', '3.3')}feedback: true`)
+    await run()
+    put('week.yaml', `${FILE}feedback: true`)
+    expect(await run()).toEqual({ 101: '15', 102: '15' })
+
+    download({ 'leeann_101_8_labs.zip': labs(codeOf('3.1'), 8) })
+    put('next.yaml', `${FILE.replace('3.3, 3.4', '3.1')}feedback: true`)
+    expect(await run('next.yaml')).toEqual({ 101: '?' })
+    expect(printed).toContain('The column "Grade 0" was written for 3.3, 3.4')
+    expect(readdirSync('results').filter((name) => /^102|zip$/.test(name))).toEqual(['102.json'])
+  })
+})
+
+describe('an answer', () => {
+  it('is asked again for the next upload, and can be given again', async () => {
+    download({ 'leeann_LATE_101_2_labs.zip': labs(WRONG, 2) })
+    put('week.yaml', `${FILE}${LATE}\nstudents: { "101": { late_days: 1, points: { "3.3": 5 } } }`)
+    expect(await run()).toEqual({ 101: '9' })
+    download({ 'leeann_LATE_101_3_labs.zip': labs({ ...WRONG, 'notes.ts': '// no step imports this' }, 3) })
+    expect(await run()).toEqual({ 101: '9' })
+
+    download({ 'leeann_LATE_101_6_labs.zip': labs(RIGHT, 6) })
+    expect(await run()).toEqual({ 101: '?' })
+    add(`${answer('with your number of days')}\n${answer('To give what it earns')}`)
+    expect(await run()).toEqual({ 101: '13.5' })
+    put('week.yaml', read('week.yaml').replace('late_days: 1, points', 'late_days: 4, points'))
+    await expect(run()).rejects.toThrow('different late_days for one upload')
+  })
+
+  it('confirms no doubt that a later upload raises', async () => {
+    download({ 'leeann_101_1_labs.zip': labs(codeOf('3.1')) })
+    put('week.yaml', `${FILE}students: { "101": { confirmed: true } }`)
+    expect(await run()).toEqual({ 101: '0' })
+    download({ 'leeann_101_2_labs.zip': labs({ ...WRONG, 'filters/ports-LAPTOP.ts': '// right' }, 2) })
+    expect(await run()).toEqual({ 101: '?' })
+  })
+
+  it('does not follow a copy of its file into another assignment', async () => {
+    annAndBob(RIGHT, 1)
+    const decisions = `${LATE}\nstudents: { "101": { late_days: 2 }, "102": { extra: 1 } }`
+    put('week.yaml', FILE.replace('3.3, 3.4', '3.3') + decisions)
+    expect(await run()).toEqual({ 101: '8', 102: '11' })
+    renameSync('results', 'renamed')
+    put('copy.yaml', `${FILE.replace('3.3, 3.4', '3.4').replace('Grade 0', 'Grade 1')}results: renamed\n${decisions}`)
+    expect(await run('copy.yaml', 'renamed')).toEqual({ 101: '?', 102: '?' })
+  })
+})
+
+describe('a folder of version 1.0.0', () => {
+  const command = `${FLAGS} --overrides week.yaml`
+  beforeEach(() => {
+    download({ 'leeann_LATE_101_1_labs.zip': labs(RIGHT), 'raybob_102_2_labs.zip': labs(WRONG) })
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    put('week.yaml', `due: 2026-01-01\n${LATE}\nstudents: { "101": { late_days: 2, extra: 1 } }`)
+    const folder = JSON.parse(readFileSync(new URL('./results-9e4acb12.fixture.json', import.meta.url), 'utf8'))
+    for (const [name, content] of Object.entries(folder))
+      put(`results/${name}`, JSON.stringify(content).replaceAll('/course', process.cwd()))
+    standIns = { ...STAND_INS, kit: 'new' }
+  })
+
+  it('continues with the same grades', async () => {
+    expect(await run(`all.zip 102.zip ${command}`)).toEqual({ 101: '13', 102: '15' })
+  })
+
+  it('protects its grades and decisions from the first run on', async () => {
+    expect(await run(`all.zip 102.zip ${FLAGS}`)).toEqual({ 101: '?', 102: '?' })
+    expect(await run(`all.zip ${command}`)).toEqual({ 101: '13', 102: '?' })
+    put('week.yaml', read('week.yaml').replace(', extra: 1', ''))
+    download({ 'leeann_101_8_labs.zip': labs(codeOf('3.1'), 8) })
+    expect(await run(`all.zip ${command.replace('3.3,3.4', '3.1')}`)).toEqual({ 101: '?' })
+  })
+})
+
+describe('late days', () => {
+  const attempt = (id: number, time: string) => `Lab_${id}_attempt_2026-01-${time}_labs.zip`
+  it('leave out the last minute, and an attempt that changes no judged code', async () => {
+    download({
+      [attempt(101, '01-23-59-30')]: labs(RIGHT),
+      [attempt(102, '01-10-00-00')]: labs(RIGHT),
+      [attempt(102, '04-10-00-00')]: labs({ ...RIGHT, ...codeOf('3.1') }, 4),
+      [attempt(103, '01-10-00-00')]: labs(WRONG),
+      [attempt(103, '02-10-00-00')]: labs(RIGHT, 2),
+      [attempt(103, '04-10-00-00')]: labs(RIGHT, 4),
+    })
+    put('week.yaml', `${FILE}${LATE}\ndue: 2026-01-01T23:59\ntime_zone: Europe/Berlin`)
+    expect(await run()).toEqual({ 101: '15', 102: '15', 103: '13.5' })
+  })
+
+  it.each([
+    ["count from Moodle's due date", '2026-01-04T16:00', '', '10.5'],
+    ['are asked about if the files are newer than the worksheet', '2026-01-01T10:00', 'due: 2026-01-01', '?'],
+    ['take no zone from "anywhere on earth"', '2026-01-05T00:30', 'due: 2026-01-04T23:59-12:00', '?'],
+  ])('%s', async (_, time, due, points) => {
+    download({ 'Ann Lee_101_assignsubmission_file/labs.zip': labs(RIGHT, 4) })
+    const header = 'Identifier,Full name,Status,Due date,Grade,Maximum grade,Last modified (submission)'
+    put('export.csv', `${header}\nParticipant 101,Ann Lee,Submitted,2026-01-01T23:59,,100,${time}`)
+    put('results/overrides.yaml', `${LATE}\n${due}`)
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: points })
+  })
+})
+
+describe('nobody gets the grade of another', () => {
+  it("from a tutor's folder", async () => {
+    put('export.csv', 'id,name,group\n1,Ann Lee,Monday\n2,Bob Ray,Monday\n3,Cy Vo,Red\n4,Ida Krug,Red')
+    download({ 'Monday/Ann Lee.zip': labs(RIGHT), 'Monday/Bob Ray.zip': labs(WRONG), 'Red/Cy Vo.zip': labs(RIGHT) })
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 'Monday/Ann Lee': '?', 'Monday/Bob Ray': '?', 3: '15', 4: '15' })
+  })
+
+  it('with the same name, and a student who has left can be left out', async () => {
+    put('export.csv', 'id,name\n1,Wei Zhang\n2,Wei Zhang')
+    download({ 'Di Doe.zip': labs(RIGHT), 'Wei Zhang.zip': labs(WRONG), 'Wei Zhang (2).zip': labs(RIGHT, 2) })
+    await run(`all.zip ${FLAGS}`)
+    add(`${answer('To leave it out')}\nowners: { "Wei Zhang": "1", "Wei Zhang (2)": "2" }`, 'results/overrides.yaml')
+    expect(await run(`all.zip ${FLAGS}`)).toEqual({ 1: '5', 2: '15' })
+  })
+
+  it('with the same id', async () => {
+    put('export.csv', 'id,name\n2.02601E+11,Ann Lee\n2.02601E+11,Bob Ray')
+    await expect(run(`all.zip ${FLAGS}`)).rejects.toThrow('Ann Lee and Bob Ray have the same id')
+  })
+})
+
+it('asks about a "backup" that is newer, and finds lab 3 in lab1.zip', async () => {
+  download({
+    'bakmina_101_1_labs.zip': labs(WRONG),
+    'bakmina_101_2_Mina_Bak.zip': labs(RIGHT, 2),
+    'raybob_102_3_lab1.zip': labs(RIGHT, 1, 'lab1/src/'),
+  })
+  expect(await run('all.zip --step 3.3,3.4 --out results')).toEqual({ 101: '?', 102: '15' })
+})
+
+it.each([
+  ['1,000.00', '333.33'],
+  ['1.000,00', '"333,33"'],
+  ['1 000,00', '"333,33"'],
+  ['1,000', 'can mean 1000 or 1.'],
+  ['n/a', '"n/a" is not a number'],
+])('scales to the maximum %s, or refuses it', async (maximum, expected) => {
+  annAndBob(WRONG, 1)
+  put('export.csv', gradebookOf('Canvas', [], maximum))
+  put('week.yaml', FILE)
+  const result = await run().then(() => read('results/gradebook.csv'), String)
+  expect(result).toContain(expected)
+})

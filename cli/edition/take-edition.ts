@@ -1,0 +1,19 @@
+/** The program that `take-zip.ts` starts inside the new edition: `take-edition.ts <folder of the old one>`. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { readExports } from '#course/carry/homes.ts'
+import { listFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as edition } from '#kit/repository-root.ts'
+import { describeWritten, hasEdition, writeEdition } from '../edition/write-edition.ts'
+
+const [folder = ''] = process.argv.slice(2)
+if (hasEdition(folder)) {
+  const files = new Map(listFiles(edition, true).map((path) => [path, readFileSync(join(edition, path))]))
+  const written = writeEdition(folder, files, readExports(edition))
+  console.log([...describeWritten(written), 'You have the new version. Continue with: npm run lab'].join('\n'))
+} else {
+  console.error(
+    `${folder} was not handed out as a zip. Without a file, "npm run update" takes the new version from your repository.`,
+  )
+  process.exitCode = 1
+}

@@ -1,0 +1,71 @@
+/** All files of a workshop: the kit with its solutions, as the package has it, and stubs to work on. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
+import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
+import { bookFiles } from './guide-files.ts'
+import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'
+
+const FOLDERS = ['checker', 'cli', 'docs', 'kit', 'solutions']
+const ROOT_FILES = [
+  ...EDITOR_FILES,
+  'CONTRIBUTING.md',
+  'LICENSE',
+  'README.md',
+  'tsconfig.json',
+  'tsconfig.browser.json',
+  'vitest.config.ts',
+  'labs/tsconfig.json',
+]
+const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml']
+
+export function workshopFiles(root: string): EditionFiles {
+  const files: EditionFiles = new Map([
+    ['.gitignore', IGNORED],
+    ['.gitattributes', ATTRIBUTES],
+  ])
+  const copy = (path: string) => files.set(path, readFileSync(join(root, path)))
+  const copyFolder = (folder: string, withTests = false) => {
+    for (const path of listFiles(join(root, folder), withTests)) copy(`${folder}/${path}`)
+  }
+  for (const path of [...ROOT_FILES, ...bookFiles(root, labNames(root))]) copy(path)
+  for (const folder of FOLDERS) copyFolder(folder)
+  for (const name of labNames(root)) {
+    for (const part of PARTS_OF_LABS) copy(`labs/${name}/${part}`)
+    for (const part of ['given', 'lessons', 'tests']) copyFolder(`labs/${name}/${part}`, true)
+    for (const [path, text] of generateStubTree(root, name).files) {
+      files.set(`labs/${name}/${STUBS}/${path}`, text)
+      files.set(`labs/${name}/src/${path}`, text)
+    }
+  }
+  return files.set('package.json', packageOf(root))
+}
+
+interface Package {
+  name: string
+  scripts: Record<string, string>
+  devDependencies: Record<string, string>
+  bin?: unknown
+  exports?: unknown
+  files?: unknown
+}
+
+/** With the commands that the workshop has, and the types that an editor wants. */
+function packageOf(root: string): string {
+  const {
+    bin: _,
+    exports: __,
+    files: ___,
+    ...settings
+  } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Package
+  const isHere = (script: string) => {
+    const command = /start\.mjs (\w+)$/.exec(script)?.[1]
+    return ['ts', 'mjs'].some((extension) => existsSync(join(root, `cli/${command}.${extension}`)))
+  }
+  const only = (entries: Record<string, string>, isKept: (name: string, value: string) => boolean) =>
+    Object.fromEntries(Object.entries(entries).filter(([name, value]) => isKept(name, value)))
+  const scripts = only(settings.scripts, (_name, script) => isHere(script))
+  const devDependencies = only(settings.devDependencies, (name) => name === 'typescript' || name.startsWith('@types/'))
+  const typecheck = `${INSTALL_TOOLS} && tsc -p labs`
+  return `${JSON.stringify({ ...settings, scripts: { ...scripts, typecheck }, devDependencies }, null, 2)}\n`
+}

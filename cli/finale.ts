@@ -1,0 +1,137 @@
+/**
+ * `npm run finale [-- --name NAME]`: runs the shop with real containers, on the components that you have built in the
+ * lessons.
+ *
+ * The cluster uses each of your components that passes all tests of its chapter, and our versions of the others. The
+ * manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a pod, etcd's
+ * leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ *
+ * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
+ */
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { parseArgs } from 'node:util'
+import type Dockerode from 'dockerode'
+import { type Cluster, createCluster } from '#cluster/boot/boot.ts'
+import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
+import { obstacleToInstalling, refusalOf } from '#cluster/engine/ensure-docker-engine.ts'
+import { hasCluster, removeOwnVolume } from '#cluster/host/host-volume.ts'
+import type { ClusterLayout } from '#cluster/network/layout.ts'
+import { tearDown } from '#cluster/operations/teardown.ts'
+import { runningState } from '#cluster/processes/running-state.ts'
+import { claimDirectory } from '#cluster/small/small-cluster.ts'
+import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
+import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
+import type { Service } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { SHOP } from '../kit/examples/shop/releases.ts'
+import { addressOf, showInBrowser } from './cluster/open.ts'
+import { readUpFlags, type UpFlags } from './cluster-options.ts'
+import { EXPERIMENTS, type Finale } from './finale/experiments.ts'
+import { howToPlay, inviteOwnApp, whoseComponents } from './finale/messages.ts'
+import { judgeOwnComponents } from './finale/own-components.ts'
+import { createShop, readShopManifest, type ShopManifest } from './finale/shop-manifest.ts'
+import { waitForShop } from './finale/wait-for-shop.ts'
+import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
+import { explainThrown, failureOf, findingsOf, paintFault } from './up/messages.ts'
+import { bootWithProgress } from './up/progress.ts'
+
+export async function main(args: string[]): Promise<number> {
+  const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
+  const manifest = readShopManifest(repositoryRoot)
+  await demandDocker(createEngineClient())
+  await emptyDirectory(clusterDirectory(name))
+  const components = await judgeOwnComponents(repositoryRoot)
+  console.log(whoseComponents(components, manifest))
+  const own = components.filter(({ state }) => state === 'finished')
+  const mine = [...new Set(own.map(({ lab }) => lab))].join()
+  const flags = { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) }
+
+  surviveClosedTerminal()
+  const cluster = createCluster(flags)
+  const interruption = stopOnSignal(cluster, 'Stopping the cluster …')
+  const failure = await Promise.race([
+    present(cluster, flags, manifest).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
+    interruption.exitCode.then(() => undefined),
+  ])
+  if (failure !== undefined && !interruption.requested()) {
+    console.error(`\n${failure}`)
+    await cluster.stop()
+    process.exit(1)
+  }
+  const exitCode = await interruption.exitCode
+  console.log(inviteOwnApp(mine))
+  // The relay and the terminal would keep this process alive.
+  process.exit(exitCode)
+}
+
+/** The boot installs or starts an engine where it can. */
+async function demandDocker(docker: Dockerode): Promise<void> {
+  const refusal = await refusalOf(docker)
+  const remedy = refusal && (await obstacleToInstalling(refusal))
+  if (!remedy) return
+  const simulated = 'Without Docker, your components can run with simulated pods, but serve no page:'
+  throw new UsageError(
+    `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n` +
+      `${simulated} npm start -- --small --mine all --runtime fake`,
+  )
+}
+
+/** The learner's etcd may not be able to read what ours has written. Only the data of an earlier finale is deleted. */
+async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
+  const { name, root } = directory
+  const marker = join(root, 'finale')
+  if (await runningState(directory)) {
+    throw new UsageError(`The cluster "${name}" is running already. Stop it: npm run cluster -- down${nameFlag(name)}`)
+  }
+  if (hasCluster(directory) && !existsSync(marker)) {
+    throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
+  }
+  await tearDown(directory)
+  const volumeNote = await removeOwnVolume(createEngineClient(), directory)
+  if (volumeNote) console.log(volumeNote)
+  rmSync(root, { recursive: true, force: true })
+  claimDirectory(directory, true)
+  writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
+}
+
+/** Returns why there is no page, or undefined if there is one. */
+async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest): Promise<string | undefined> {
+  const { directory } = cluster
+  const docker = createEngineClient()
+  const result = await bootWithProgress(cluster, flags)
+  if (!result.ready) return failureOf(directory, result)
+  const { limits, faults } = findingsOf(result)
+  for (const limit of limits) console.log(paint.open(limit))
+  for (const fault of faults) console.log(paintFault(fault))
+  const layout = readJsonFile<ClusterLayout>(directory.layoutFile)!
+  const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'finale')
+  await createShop(client, manifest)
+  const { ip, port } = addressOf(await client.get<Service>(resources.services, SHOP))
+  const tunnel = await enterNode(docker, layout)
+  const { url } = await startRelay(() => tunnel.connect(ip, port))
+  console.log(await waitForShop(client, url))
+  console.log(howToPlay(url, directory, manifest))
+  showInBrowser(url)
+  void takeLetters({ directory, layout, client, docker })
+  return undefined
+}
+
+async function takeLetters(finale: Finale): Promise<void> {
+  for await (const line of createInterface({ input: process.stdin })) {
+    const experiment = EXPERIMENTS.get(line.trim().toLowerCase())
+    try {
+      if (experiment) console.log(`Done, as with: ${await experiment.run(finale)}`)
+      else console.log(`Type one of these letters, and press Enter: ${[...EXPERIMENTS.keys()].join(', ')}`)
+    } catch (error) {
+      console.log(`That has not worked: ${describeError(error)}`)
+    }
+  }
+}

@@ -1,0 +1,102 @@
+/** What a learner can do to the cluster of the finale, with one letter each. */
+import { readFileSync } from 'node:fs'
+import type Dockerode from 'dockerode'
+import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import type { ClusterLayout } from '#cluster/network/layout.ts'
+import { nodeContainerName } from '#cluster/network/node-container.ts'
+import { killComponent } from '#cluster/operations/control-component.ts'
+import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { SHOP, SHOP_RELEASES, shopImage } from '../../kit/examples/shop/releases.ts'
+
+export interface Finale {
+  readonly directory: ClusterDirectory
+  readonly layout: ClusterLayout
+  readonly client: ApiClient
+  readonly docker: Dockerode
+}
+
+export interface Experiment {
+  readonly title: string
+  /** What happens then, in lines. */
+  readonly effect: readonly string[]
+  /** Returns the command that does the same. */
+  run(finale: Finale): Promise<string>
+}
+
+/** The relay is in the other node. */
+const VICTIM = 'node-2'
+
+export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
+  Object.entries({
+    p: {
+      title: 'Delete a pod',
+      effect: ['The Service drops it at once, and a new pod answers a few seconds later.'],
+      run: deletePod,
+    },
+    e: {
+      title: "Kill etcd's leader",
+      effect: ['The members elect a leader at once. The page notices nothing, because its requests do not need etcd.'],
+      run: killLeader,
+    },
+    n: {
+      title: `Switch ${VICTIM} off, or on again`,
+      effect: [
+        'Requests for its pods fail at once, and go on failing: a silent node may only be slow.',
+        'After about 40 seconds without a heartbeat, the controllers give it up, and its pods are replaced.',
+      ],
+      run: switchNode,
+    },
+    r: {
+      title: 'Roll out a new version',
+      effect: [
+        'The Deployment replaces one pod after the other. Watch the versions, and the count of failures.',
+        `While ${VICTIM} is off, the other node may be full. Then the new pods stay Pending until you type n again.`,
+      ],
+      run: rollOut,
+    },
+  }),
+)
+
+async function deletePod({ client }: Finale): Promise<string> {
+  const { items } = await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })
+  const name = items.find(({ metadata }) => !metadata.deletionTimestamp)?.metadata.name
+  if (!name) throw new Error('There is no pod to delete.')
+  await client.delete(resources.pods, { namespace: SHOP.namespace, name })
+  return `kubectl delete pod ${name}`
+}
+
+/** Each member logs who leads. The highest term is the present one. */
+async function killLeader({ directory, layout }: Finale): Promise<string> {
+  const logs = layout.etcdMembers.map(({ name }) => readFileSync(directory.logFile(name), 'utf8')).join('')
+  const news = [...logs.matchAll(/ (etcd-\d) is the leader of term (\d+)/g)]
+  const leader = news.toSorted((a, b) => Number(b[2]) - Number(a[2]))[0]?.[1]
+  if (!leader) throw new Error('No member has logged a leader yet.')
+  await killComponent(directory, leader)
+  return `npm run cluster -- kill ${leader}${nameFlag(directory.name)}`
+}
+
+/** The first release follows the last one. A release gets the variable that it needs. */
+async function rollOut({ client }: Finale): Promise<string> {
+  const { spec } = await client.get<Deployment>(resources.deployments, SHOP)
+  const containers = spec?.template.spec?.containers ?? []
+  const releaseOf = ({ image }: Container) => SHOP_RELEASES.findIndex(({ version }) => shopImage(version) === image)
+  const container = containers.find((each) => releaseOf(each) >= 0) ?? containers[0]!
+  const { version, needsVariable } = SHOP_RELEASES[(releaseOf(container) + 1) % SHOP_RELEASES.length]!
+  const lacksVariable = needsVariable && !container.env?.some(({ name }) => name === needsVariable)
+  const env = lacksVariable ? [{ name: needsVariable, value: 'EUR' }] : undefined
+  const changed = { name: container.name, image: shopImage(version), env }
+  const patch = { spec: { template: { spec: { containers: [changed] } } } }
+  await client.patch(resources.deployments, SHOP, 'application/strategic-merge-patch+json', patch)
+  const setImage = `kubectl set image deployment/${SHOP.name} ${container.name}=${changed.image}`
+  return lacksVariable ? `kubectl set env deployment/${SHOP.name} ${needsVariable}=EUR; ${setImage}` : setImage
+}
+
+async function switchNode({ docker, directory, layout }: Finale): Promise<string> {
+  const name = nodeContainerName(layout.dockerName ?? directory.name, VICTIM)
+  const container = docker.getContainer(name)
+  const verb = (await container.inspect()).State.Running ? 'stop' : 'start'
+  await (verb === 'stop' ? container.stop() : container.start())
+  return `docker ${verb} ${name}`
+}

@@ -1,0 +1,65 @@
+/** Waits until the pods of the shop answer, and says what is wrong if they do not. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { paint } from '#course/terminal/stdout-paint.ts'
+import type { Deployment, Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { SHOP, SHOP_PORT } from '../../kit/examples/shop/releases.ts'
+
+const TIMEOUT_MS = 120_000
+/** For the other pods, once one of them has failed or has answered. */
+const TIMEOUT_AFTER_NEWS_MS = 30_000
+const ANSWER_TIMEOUT_MS = 3_000
+const LOOK_EVERY_MS = 250
+
+/** Returns the lines that say how it went. If pods do not answer, the cluster stays, so that one can look into it. */
+export async function waitForShop(client: ApiClient, url: string): Promise<string> {
+  const { spec } = await client.get<Deployment>(resources.deployments, SHOP)
+  const replicas = spec?.replicas ?? 1
+  if (replicas === 0) return paint.open('The Deployment asks for 0 replicas, so the shop has no pod that could answer.')
+  const answers = new Set<string>()
+  let pods: readonly Pod[] = []
+  let deadlineMs = performance.now() + TIMEOUT_MS
+  while (performance.now() < deadlineMs) {
+    const pod = await whoAnswers(url)
+    if (pod) answers.add(pod)
+    if (answers.size >= replicas) {
+      return `${paint.good('✔')} ${replicas === 1 ? '1 pod answers' : `${replicas} pods answer`} at the address of the Service`
+    }
+    pods = (await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items
+    if (pods.some(hasNews)) deadlineMs = Math.min(deadlineMs, performance.now() + TIMEOUT_AFTER_NEWS_MS)
+    await sleep(LOOK_EVERY_MS)
+  }
+  const silent = pods.filter(({ metadata }) => !answers.has(metadata?.name ?? ''))
+  const lines = [
+    `Only ${answers.size} of ${replicas} pods have answered. "kubectl describe pod NAME" and "kubectl logs" say more.`,
+    ...silent.map((pod) => `    ${pod.metadata?.name}: ${troubleOf(pod)}`),
+  ]
+  return paint.open(lines.join('\n'))
+}
+
+async function whoAnswers(url: string): Promise<string | undefined> {
+  try {
+    const response = await fetch(`${url}who`, { signal: AbortSignal.timeout(ANSWER_TIMEOUT_MS) })
+    return ((await response.json()) as { pod?: string }).pod
+  } catch {
+    return undefined
+  }
+}
+
+/** Whether the pod is past its start: it runs, or has failed to. */
+function hasNews({ status }: Pod): boolean {
+  const containers = status?.containerStatuses ?? []
+  return containers.some(({ state }) => state?.waiting?.reason !== 'ContainerCreating')
+}
+
+function troubleOf({ spec, status }: Pod): string {
+  if (!spec?.nodeName) return 'it has no node. Do its requests fit on one?'
+  const [container] = status?.containerStatuses ?? []
+  const { waiting, terminated } = container?.state ?? {}
+  if (waiting) return [waiting.reason, waiting.message].filter(Boolean).join(': ')
+  if (terminated) return `its program has ended with code ${terminated.exitCode}`
+  if (!container) return 'its kubelet has reported no container'
+  const suspect = container.ready ? 'the targetPort of the Service' : 'the port of its readinessProbe'
+  return `it runs, and the shop listens on port ${SHOP_PORT}. Check ${suspect}.`
+}

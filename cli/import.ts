@@ -1,0 +1,118 @@
+/**
+ * `npm run import my-labs.zip`: imports the work that you have downloaded from the course's site: your code, the shop's
+ * manifest, and your record of the lessons. If your browser has unpacked the download, name that folder.
+ *
+ * The command merges the download with your work in this folder, and keeps a copy of each file that it changes. A
+ * function that you have written is never replaced by an unwritten one, and a chapter's file is not replaced by one
+ * from an earlier lesson. With `-- --replace`, the downloaded files replace yours without being merged.
+ *
+ * Exit code: 0 if all of the course's files in the download could be read, 1 if not, 2 for a mistake on the command
+ * line.
+ */
+
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { readExports } from '#course/carry/homes.ts'
+import { findBeginning } from '#course/carry/released-stubs.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
+import { importRecords, readRecords } from '#course/lessons/record-file.ts'
+import { keepNotes } from '#course/passes/note-file.ts'
+import { backupFolder, generateStubTree, labNames, listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
+import { printable } from '#course/terminal/layout.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
+import { decodeText } from '#kit/decode-text.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { type Texts, textsOfLab } from '#pages/course-data/lab-data.ts'
+import { readChapterFiles } from '#pages/lessons/chapter-files.ts'
+import { run as carry } from '#pages/saved-work/carry-work.ts'
+import { mergeWork } from '#pages/saved-work/incoming-work.ts'
+import { NOT_OURS, readFiles } from '#pages/saved-work/read-files.ts'
+import { SHOP_MANIFEST } from '../kit/examples/shop/releases.ts'
+
+export async function main(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { replace: { type: 'boolean' } } })
+  if (positionals.length !== 1) throw new UsageError('Name one download: npm run import my-labs.zip')
+  const stubs = readStubs()
+  const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
+  const { texts, record, passes, skipped } = await readFiles(filesAt(positionals[0]!, known), known, [])
+
+  const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
+  const { taken, refused, notes } = values.replace
+    ? { taken: texts, refused: [], notes: [] }
+    : await mergeWork(
+        own,
+        { texts, records: record?.lessons },
+        {
+          stubs,
+          beginnings: findBeginnings(texts, stubs),
+          exports: [...readExports(root)],
+          chapters: readChapterFiles(root),
+          carry,
+        },
+      )
+  const changed = Object.entries(taken).filter(([path, text]) => text !== own.texts[path])
+  const replaced = changed.map(([path]) => path).filter((path) => path in own.texts && own.texts[path] !== stubs[path])
+  const copies = backupFolder(root, 'import', new Date())
+  writeFiles(
+    join(root, copies),
+    replaced.map((path) => [path, readFileSync(join(root, path))]),
+  )
+  writeFiles(root, changed)
+  for (const [lab, passNotes] of passes) keepNotes(root, lab, passNotes)
+  if (record) importRecords(root, record.lessons, record.name)
+
+  const lines = [
+    ...(changed.length === 0 ? ['No file has changed.'] : changed.map(([path]) => `Took ${path}`)),
+    ...notes,
+    ...(record ? ['Your progress in the lessons is merged.'] : []),
+    ...skipped.map((each) => `Not taken: ${each}`),
+  ]
+  if (replaced.length > 0) {
+    lines.push(`\nYour own versions are kept in ${copies}/`, `To get them back: npm run import -- --replace ${copies}`)
+  }
+  if (refused.length > 0)
+    lines.push('\nTo replace your files instead of merging them, repeat the command with: -- --replace')
+  for (const line of lines) console.log(line.split('\n').map(printable).join('\n'))
+  const hasFoundWork = Object.keys(texts).length > 0 || record !== undefined
+  return hasFoundWork && skipped.every((each) => each.includes(NOT_OURS)) ? 0 : 1
+}
+
+/** A ZIP file, a single file, or a folder: `labs` under any name, or the one around it. */
+function filesAt(typed: string, known: readonly string[]): File[] {
+  // npm runs a script in the kit's folder, and tells where the command was typed.
+  const path = [process.env.INIT_CWD ?? '.', root].map((folder) => resolve(folder, typed)).find(existsSync)
+  if (!path) throw new UsageError(`There is no ${typed}. Name the download with its folder: ~/Downloads/my-labs.zip`)
+  if (!statSync(path).isDirectory()) return [new File([readFileSync(path)], basename(path))]
+  const placesOf = (name: string) => [join(path, name), join(path, name.slice('labs/'.length))]
+  const inSrc = labNames(root).flatMap((lab) => {
+    const names = placesOf(`labs/${lab}/src`).flatMap((folder) => listFiles(folder))
+    return names.map((name) => `labs/${lab}/src/${name}`)
+  })
+  const files = [...new Set([...known, ...inSrc])].flatMap((name) => {
+    const found = placesOf(name).find((place) => statSync(place, { throwIfNoEntry: false })?.isFile())
+    return found ? [new File([readFileSync(found)], name)] : []
+  })
+  if (files.length === 0) throw new UsageError(`${typed} has no file of the labs.`)
+  return files
+}
+
+function readStubs(): Texts {
+  const stubsOf = (lab: string) =>
+    [...generateStubTree(root, lab).files].map(([name, text]) => [`labs/${lab}/src/${name}`, text])
+  return Object.fromEntries(labNames(root).flatMap(stubsOf))
+}
+
+function findBeginnings(texts: Texts, stubs: Texts): Texts {
+  const beginningsOf = (lab: string) => {
+    const beginning = findBeginning(lab, textsOfLab(texts, lab), textsOfLab(stubs, lab))
+    return [...beginning].map(([name, text]) => [`labs/${lab}/src/${name}`, text])
+  }
+  return Object.fromEntries(labNames(root).flatMap(beginningsOf))
+}
+
+function ownTexts(paths: readonly string[]): Texts {
+  const present = paths.filter((path) => existsSync(join(root, path)))
+  const read = (path: string) => decodeText(readFileSync(join(root, path))).replaceAll('\r\n', '\n')
+  return Object.fromEntries(present.map((path) => [path, read(path)]))
+}

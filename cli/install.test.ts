@@ -1,0 +1,202 @@
+/** Packages are brought up to date by themselves; a learner without a network keeps those that were there. */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { writeFiles } from '#tests/testing/small-repository.ts'
+import { isSupported } from './node-version.mjs'
+
+const WANTED = { '': { dependencies: {} }, 'node_modules/@some/tool': { version: '2.0.0', integrity: 'sha512-' } }
+const READ_LOCK = `import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+const lock = readFileSync('package-lock.json', 'utf8')`
+const INSTALL = `${READ_LOCK}
+const wanted = Object.entries(JSON.parse(lock).packages)
+const chosen = wanted.filter(([path, { dev }]) => path && !(dev && process.argv.includes('--omit=dev')))
+for (const [path] of chosen) {
+  mkdirSync(path, { recursive: true })
+  writeFileSync(path + '/package.json', '{}')
+}
+writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(chosen) }))`
+const NPM = {
+  online: INSTALL,
+  // It stops after the packages are unpacked, until the test removes the file `paused`.
+  paused: `${INSTALL}
+const { existsSync } = await import('node:fs')
+const paused = new URL('paused', import.meta.url)
+writeFileSync(paused, String(process.pid))
+while (existsSync(paused)) await new Promise((resolve) => setTimeout(resolve, 10))`,
+  offline: `${READ_LOCK}
+console.error('npm error cannot reach', JSON.parse(lock).packages['node_modules/@some/tool'].resolved)
+process.exit(1)`,
+}
+const ELSEWHERE = { 'node_modules/binding': { version: '1.0.0', optional: true, os: ['sunos'], cpu: ['s390x'] } }
+
+let root: string
+beforeEach(() => {
+  root = writeFiles(mkdtempSync(join(tmpdir(), 'install-')), {
+    'package.json': '{"type":"module","dependencies":{}}',
+    'package-lock.json': JSON.stringify({ packages: WANTED }),
+  })
+})
+afterEach(() => rmSync(root, { recursive: true }))
+
+const have = (packages: object) =>
+  writeFiles(root, {
+    'node_modules/.package-lock.json': JSON.stringify({ packages }),
+    'node_modules/@some/tool/package.json': '{}',
+    'node_modules/binding/package.json': '{}',
+    'node_modules/earlier': '',
+  })
+
+function command(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv, options: { needsTools: boolean }) {
+  writeFiles(root, { 'npm.js': NPM[npm] })
+  const code = `import { installPackages } from '${new URL('./install-packages.mjs', import.meta.url)}'
+installPackages(process.cwd(), ${JSON.stringify(options)})`
+  const env = { ...process.env, npm_execpath: join(root, 'npm.js'), ...environment }
+  return { args: ['--input-type=module', '-e', code], how: { cwd: root, env } }
+}
+
+function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options = { needsTools: false }) {
+  const { args, how } = command(npm, environment, options)
+  const { status, stderr } = spawnSync(process.execPath, args, { ...how, encoding: 'utf8' })
+  return { status, stderr, hasEarlier: existsSync(join(root, 'node_modules/earlier')) }
+}
+
+function beginInstallation(npm: keyof typeof NPM, options = { needsTools: false }) {
+  const { args, how } = command(npm, {}, options)
+  const child = spawn(process.execPath, args, how)
+  onTestFinished(() => void child.kill())
+  let stderr = ''
+  child.stderr.on('data', (text) => (stderr += text))
+  return { child, stderr: () => stderr, ended: once(child, 'close') }
+}
+
+const has = (path: string) => existsSync(join(root, path))
+const untilPaused = () => expect.poll(() => has('paused') && readFileSync(join(root, 'paused'), 'utf8')).toBeTruthy()
+const drafts = () => readdirSync(join(root, '.lab/installation'))
+
+it('a command stops if it needs the development tools, and they cannot be downloaded', () => {
+  have({ 'node_modules/@some/tool': { version: '1.0.0' } })
+  const stderr = expect.stringContaining('run the command again')
+  expect(install('offline', {}, { needsTools: true })).toEqual({ status: 1, stderr, hasEarlier: true })
+})
+
+it('a command uses the installed packages if new ones cannot be downloaded', () => {
+  have({ 'node_modules/@some/tool': { version: '1.0.0' } })
+  const stderr = expect.stringContaining(
+    'cannot reach https://registry.invalid/@some/tool/-/tool-2.0.0.tgz\n\nThe installation failed (see above). ' +
+      'The command continues with the packages that were installed before.',
+  )
+  expect(install('offline')).toEqual({ status: 0, stderr, hasEarlier: true })
+})
+
+it('the packages of another platform are replaced once, and the lock file stays as it is', () => {
+  have({ ...WANTED, ...ELSEWHERE })
+  expect(install('online')).toEqual({ status: 0, stderr: expect.stringContaining('Installing'), hasEarlier: false })
+  expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
+  expect(JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'))).toEqual({ packages: WANTED })
+})
+
+it.each([
+  ['the packages of another platform', () => have({ ...WANTED, ...ELSEWHERE })],
+  ['a cache without packages', () => writeFiles(root, { 'node_modules/.cache/compiled': '' })],
+])('a command does not continue with %s if the installation fails', (_, prepare) => {
+  prepare()
+  expect(install('offline')).toMatchObject({ status: 1, stderr: expect.stringContaining('Solve this problem') })
+})
+
+it('development tools are added only for a command that needs them, and then stay through an update', () => {
+  const packages = { ...WANTED, 'node_modules/@dev/linter': { version: '1.0.0', dev: true } }
+  const hasLinter = () => existsSync(join(root, 'node_modules/@dev/linter'))
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+  install('online')
+  expect(hasLinter()).toBe(false)
+  expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
+
+  writeFiles(root, { 'node_modules/earlier': '' })
+  expect(install('online', {}, { needsTools: true })).toMatchObject({ status: 0, hasEarlier: true })
+  expect(hasLinter()).toBe(true)
+  expect(install('offline', {}, { needsTools: true })).toMatchObject({ status: 0, stderr: '' })
+
+  const newer = { ...packages, 'node_modules/new': { version: '1.0.0' } }
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages: newer }) })
+  expect(install('online')).toMatchObject({ status: 0, hasEarlier: false })
+  expect(hasLinter()).toBe(true)
+})
+
+it.each([false, true])('a command keeps what a second one has installed meanwhile (tools: %s)', async (needsTools) => {
+  const packages = { ...WANTED, 'node_modules/linter': { version: '1.0.0', dev: true } }
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+  const first = beginInstallation('paused', { needsTools })
+  await untilPaused()
+  expect(install('online')).toMatchObject({ status: 0 })
+  writeFiles(root, { 'node_modules/in-use': '' })
+
+  rmSync(join(root, 'paused'))
+
+  expect(await first.ended, first.stderr()).toEqual([0, null])
+  expect(has('node_modules/in-use')).toBe(true)
+  expect(has('node_modules/linter')).toBe(needsTools)
+  expect(install('offline', {}, { needsTools })).toMatchObject({ status: 0, stderr: '' })
+  expect(drafts()).toEqual([])
+})
+
+it.runIf(process.platform !== 'win32').each(['SIGINT', 'SIGKILL'] as const)(
+  'an installation that %s ends reports no failure, and the next one removes its files',
+  async (signal) => {
+    const first = beginInstallation('paused')
+    await untilPaused()
+    first.child.kill(signal)
+    process.kill(Number(readFileSync(join(root, 'paused'), 'utf8')), signal)
+    expect(await first.ended).toEqual([null, signal])
+    expect(first.stderr()).not.toContain('failed')
+
+    expect(install('online')).toMatchObject({ status: 0 })
+    expect(has('node_modules/@some/tool')).toBe(true)
+    expect(drafts()).toEqual([])
+  },
+)
+
+it('a command waits while another one moves packages, but not for one that was killed at that moment', async () => {
+  const lock = join(root, '.lab/installation.lock')
+  mkdirSync(lock, { recursive: true })
+  const second = beginInstallation('online')
+  await expect.poll(second.stderr).toContain('Waiting')
+  expect(has('node_modules')).toBe(false)
+
+  utimesSync(lock, 0, 0)
+
+  expect(await second.ended).toEqual([0, null])
+  expect(has('node_modules/@some/tool')).toBe(true)
+  expect(existsSync(lock)).toBe(false)
+})
+
+it('a package that has been deleted is installed again', () => {
+  have(WANTED)
+  rmSync(join(root, 'node_modules/@some'), { recursive: true })
+  expect(install('online')).toMatchObject({ status: 0, stderr: expect.stringContaining('Installing') })
+  expect(existsSync(join(root, 'node_modules/@some/tool'))).toBe(true)
+})
+
+it.runIf(process.platform !== 'win32')('under yarn, npm installs the packages, or the message asks for npm', () => {
+  const yarn = { npm_execpath: join(root, 'yarn.js'), PATH: root }
+  expect(install('online', yarn)).toMatchObject({ status: 1, stderr: expect.stringContaining('Use npm') })
+  writeFileSync(join(root, 'npm'), `#!/bin/sh\nexec '${process.execPath}' '${root}/npm.js'\n`, { mode: 0o755 })
+  expect(install('online', yarn)).toMatchObject({ status: 0 })
+})
+
+it('only versions of Node that can load the packages are accepted', () => {
+  const versions = ['18.20.8', '20.18.3', '20.19.0', '21.7.3', '22.0.0', '22.11.0', '22.12.0', '24.0.0', '26.1.0']
+  expect(versions.filter(isSupported)).toEqual(['20.19.0', '22.12.0', '24.0.0', '26.1.0'])
+})

@@ -1,0 +1,60 @@
+/** `import` and `reset` keep the work that they are not about. The real commands run in a fresh copy of the kit. */
+import { appendFileSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { runCommand } from '#authoring/gate/command-line.ts'
+import { partsToWrite, readReleasedStubs } from '#course/carry/released-stubs.ts'
+import { hashKit } from '#course/runner/session/result-cache.ts'
+import { readFiles, writeFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { unwrittenParts } from '#loading/stand-ins.ts'
+import { createPristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
+
+const LAB = '01-etcd-raft'
+const SRC = `labs/${LAB}/src`
+const kit = readKitParts(repositoryRoot)
+const { root, remove } = createPristineTree(kit, { labs: new Map() })
+afterAll(remove)
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+
+describe('a folder with work', { timeout: 0 }, () => {
+  it('keeps the written functions and their helpers when an older download is imported', async () => {
+    const begun = [...readReleasedStubs(LAB, 'd796a670')].map(([path, text]) => [path, `${text}// mine\n`] as const)
+    writeFiles(join(root, 'download', SRC), begun)
+    expect((await runCommand(['import', join(root, 'download')], root)).exitCode).toBe(0)
+    const files = readFiles(join(root, SRC))
+    expect(partsToWrite(files).sort()).toEqual(partsToWrite(kit.stubs.get(LAB)!.files).sort())
+    expect([...files.values()].join()).toContain('function relates')
+    expect(files.get('mvcc/versions.ts')).toContain('// mine')
+  })
+
+  it('resets one step and its hints, and keeps another step in the same file', async () => {
+    const file = `${SRC}/mvcc/versions.ts`
+    const solved = read(`solutions/${LAB}/mvcc/versions.ts`)
+    writeFiles(root, [
+      [file, solved],
+      ['.lab/hints.json', '{ "1.6 versionAt": "plan", "1.7 compactVersions": "plan" }'],
+    ])
+    const { stdout } = await runCommand(['reset', '1.7'], root)
+    expect(unwrittenParts(read(file))).toEqual([{ step: '1.7', symbol: 'compactVersions' }])
+    expect(read(file)).toContain('import { NotImplemented }')
+    expect(JSON.parse(read('.lab/hints.json'))).toEqual({ '1.6 versionAt': 'plan' })
+    expect(read(`${/\.lab\/backups\/\S+/.exec(stdout)![0]}mvcc/versions.ts`)).toBe(solved)
+  })
+
+  it('keeps an exported helper when its step is reset, because other steps may use it', async () => {
+    const file = 'labs/03-scheduler/src/cache.ts'
+    const parts = unwrittenParts(read(file))
+    writeFiles(root, [[file, `${read('solutions/03-scheduler/cache.ts')}export function myHelper() {}\n`]])
+    await runCommand(['reset', '3.2'], root)
+    expect(unwrittenParts(read(file))).toEqual(parts)
+    expect(read(file)).toContain('export function myHelper')
+  })
+
+  it.each([`labs/${LAB}/lab.yaml`, 'checker/judge/judge.ts'])('is graded again after a change of %s', (path) => {
+    const before = hashKit(root)
+    appendFileSync(join(root, path), '\n')
+    expect(hashKit(root)).not.toBe(before)
+  })
+})

@@ -1,0 +1,20 @@
+/** The package imports nothing that `files` in package.json leaves out. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { packedFiles } from '#authoring/gate/packed-files.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { createImportGraph } from './edition/import-graph.ts'
+
+it('the package has all files that its files import, and no tests of the kit itself', () => {
+  const packed = packedFiles(root)
+  // A lab's own files are written into the workshop.
+  const isStub = (path: string) => /^labs\/[^/]+\/src\//.test(path)
+  const read = (path: string) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '')
+  const loaded = createImportGraph(read).loadedBy(packed, true)
+  const missing = [...loaded].filter((path) => !packed.includes(path) && !isStub(path))
+
+  expect(missing.filter((path) => existsSync(join(root, path)))).toEqual([])
+  expect(packed.filter((path) => /^(kit|checker|cli).*\.test\.ts$|^(authoring|tests)\//.test(path))).toEqual([])
+  expect(packed).toContain('cli/bin.mjs')
+})

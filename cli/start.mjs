@@ -1,0 +1,277 @@
+/**
+ * The one entry of every npm script. Plain JavaScript without dependencies, because it runs before they are installed.
+ *
+ * It checks Node, installs what is missing, and hands over to the command's own file beside it.
+ */
+import { spawn } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import modules from 'node:module'
+import { basename, dirname, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { compileCommand } from '#loading/commands.mjs'
+import { registerHook } from '#loading/hook.mjs'
+import { helpOf, listCommands } from './help.mjs'
+import { installPackages } from './install-packages.mjs'
+import { keptFlags, withoutSeparator } from './kept-flags.mjs'
+import { isSupported, SUPPORTED } from './node-version.mjs'
+import { describeStepNumber, describeUnknownFlag } from './test-flags.mjs'
+import { useDockerContext } from './use-docker-context.mjs'
+import { isWindowsShell, setVariable } from './user-shell.mjs'
+
+const here = dirname(fileURLToPath(import.meta.url))
+const root = join(here, '..')
+
+/**
+ * `vitest`: the command runs tests in this process. `cluster`: it runs in a process of its own, which imports the
+ * labs that `--mine` asks for. `bare`: it is plain JavaScript that needs no packages.
+ * @type {Record<string, 'plain' | 'vitest' | 'cluster' | 'bare'>}
+ */
+const commands = {
+  up: 'cluster',
+  cluster: 'cluster',
+  dashboard: 'plain',
+  etcd: 'cluster',
+  test: 'vitest',
+  lesson: 'plain',
+  finale: 'vitest',
+  lab: 'vitest',
+  hint: 'plain',
+  incident: 'plain',
+  reset: 'plain',
+  import: 'plain',
+  update: 'bare',
+  solution: 'plain',
+  guide: 'plain',
+  site: 'plain',
+  doctor: 'plain',
+  checker: 'plain',
+  edition: 'plain',
+  new: 'plain',
+  bench: 'cluster',
+  soak: 'cluster',
+  compat: 'cluster',
+  stubs: 'plain',
+  checkpoints: 'plain',
+  trace: 'plain',
+  mutants: 'vitest',
+  red: 'vitest',
+  green: 'vitest',
+}
+
+/** People wait for these every day. Others run some TypeScript by its path, or the learner's. */
+const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'solution', 'guide', 'site', 'checker']
+/** Of `cluster`: the other subcommands do run such TypeScript. */
+const COMPILED_SUBCOMMANDS = ['down', 'clean', 'status', 'kubeconfig', 'logs', 'kill', 'stop', 'start', 'open']
+/** They need labs to work on, which the installed package does not have. */
+const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
+/** Only these commands may use the packages in `devDependencies`. */
+const FOR_MAINTAINERS = ['test', 'bench', 'soak', 'compat', 'stubs', 'checkpoints', 'mutants', 'red', 'green']
+/** As a shell reports a process that SIGPIPE has ended. */
+const NOBODY_READS = 141
+
+const words = withoutSeparator(process.argv.slice(2))
+const typed = words[0] === 'help' && words[1] ? [...words.slice(1), '--help'] : words
+const [command = '', ...args] = typed[0] === 'cluster' && typed[1] === 'up' ? typed.slice(1) : typed
+/** npm has installed this folder as a package, with all that it needs. */
+const isPackage = basename(dirname(root)) === 'node_modules'
+/** Messages name commands as they are typed in a clone on Linux. */
+const renamesCommands = isPackage || isWindowsShell()
+if (renamesCommands) await import('./name-commands.mjs')
+checkNode()
+const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
+if (['', 'help', '--help', '-h'].includes(command)) {
+  console.log(listCommands(presentCommands(), isPackage))
+  process.exit(0)
+}
+const kind = commands[command]
+if (!kind) {
+  console.error(`There is no command "${command}". Commands are ${presentCommands().join(', ')}.`)
+  process.exit(2)
+}
+if (!existsSync(fileOf(command))) {
+  console.error(`"${command}" is not part of this edition of the kit. It has ${presentCommands().join(', ')}.`)
+  process.exit(2)
+}
+endWithReader()
+if (wantsHelp()) {
+  console.log(helpOf(fileOf(command)))
+  process.exit(0)
+}
+if (isPackage && (FOR_LEARNERS.includes(command) || learnersLabs())) {
+  console.error('This folder has no labs to work on. Create a workshop: brain-and-muscle new my-workshop')
+  process.exit(2)
+}
+checkKeptFlags()
+if (command === 'test') checkTestFlags()
+if (kind === 'vitest') checkFolder()
+if (kind === 'bare') await runBare()
+else {
+  if (!isPackage) installPackages(root, { needsTools: FOR_MAINTAINERS.includes(command) })
+  // Only now: it makes its folder, and an empty node_modules would look like an earlier installation.
+  if (!isPackage) Reflect.get(modules, 'enableCompileCache')?.(compiledCode)
+  useDockerContext()
+  if (kind === 'cluster') await runInOwnProcess()
+  else await runHere()
+}
+
+function wantsHelp() {
+  if (command === 'cluster' && args[0] === 'help') return true
+  // `cluster run kubelet --help` is for the component.
+  if (command === 'cluster' && args[0] === 'run' && !args[1]?.startsWith('-')) return false
+  return args.includes('--help') || args.includes('-h')
+}
+
+/** Undefined: the command's TypeScript must be loaded, for the learner's labs, or because stack traces and debuggers shall show it. */
+async function compiledFile() {
+  // The components of these two commands are bundled with the learner's labs. Only a scheduler's configuration is checked with them here.
+  const needsLabs = !['up', 'etcd'].includes(command) || args.some((arg) => arg.startsWith('--scheduler-config'))
+  const wantsSources = (learnersLabs() && needsLabs) || process.env.DEBUG || args.includes('--in-process')
+  const isCompiled =
+    COMPILED.includes(command) || (command === 'cluster' && COMPILED_SUBCOMMANDS.includes(args[0] ?? ''))
+  return isCompiled && !isPackage && !wantsSources ? compileCommand(root, fileOf(command)) : undefined
+}
+
+/**
+ * An edition for the classroom has fewer commands.
+ * @param {string} name
+ */
+function fileOf(name) {
+  return join(here, `${name}.${commands[name] === 'bare' ? 'mjs' : 'ts'}`)
+}
+
+function presentCommands() {
+  return Object.keys(commands).filter((name) => existsSync(fileOf(name)))
+}
+
+function checkNode() {
+  if (isSupported(process.versions.node)) return
+  console.error(`Brain & Muscle needs Node.js ${SUPPORTED}; this is ${process.versions.node}.`)
+  console.error('Install a current version from your system or https://nodejs.org, then run the command again.')
+  process.exit(1)
+}
+
+function checkKeptFlags() {
+  const kept = keptFlags(command, helpOf(fileOf(command)))
+  if (kept.length === 0) return
+  console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
+  if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd instead of npm.')
+  process.exit(2)
+}
+
+function checkTestFlags() {
+  const message = describeUnknownFlag(args) ?? describeStepNumber(args)
+  if (!message) return
+  console.error(message)
+  process.exit(2)
+}
+
+/** Vite, which loads the tests, takes what follows these signs for something else than a part of the name. */
+function checkFolder() {
+  const [sign] = /[#?]/.exec(root) ?? []
+  if (!sign) return
+  console.error(`Tests cannot run in a folder with "${sign}" in its path: ${root}`)
+  console.error('Rename or move the folder, then run the command again.')
+  process.exit(1)
+}
+
+/** `npm run lab 3 | head` stops reading when it has enough: that is no failure to explain. */
+function endWithReader() {
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', (/** @type {NodeJS.ErrnoException} */ error) => {
+      if (error.code !== 'EPIPE') throw error
+      process.exit(NOBODY_READS)
+    })
+  }
+}
+
+async function runBare() {
+  const { main } = await import(pathToFileURL(join(here, `${command}.mjs`)).href)
+  process.exitCode = main(args)
+}
+
+/** Loads the command's TypeScript into this process: a second Node would cost the learner's time on every run. */
+async function runHere() {
+  // Vitest's colours would also go into files.
+  if (kind === 'vitest' && !process.stdout.isTTY && !process.env.FORCE_COLOR) process.env.NO_COLOR ??= '1'
+  const compiled = await compiledFile()
+  // First, because the hook would make the loading of Vitest's many modules slower.
+  if (!compiled && kind === 'vitest') await import('vitest/node')
+  if (!compiled) await registerHook()
+  process.argv = [process.argv[0] ?? 'node', fileOf(command), ...args]
+  const { main } = await import(pathToFileURL(compiled ?? fileOf(command)).href)
+  try {
+    process.exitCode = await main(args)
+  } catch (error) {
+    const usage = isUsageError(error)
+    console.error(usage ? explain(error) : messageOf(error))
+    process.exitCode = usage ? 2 : 1
+    if (usage) return
+    await registerHook()
+    const { offerReport } = await import('#course/terminal/offer-report.ts')
+    offerReport(root)
+  }
+}
+
+/**
+ * People get a sentence, not a stack trace.
+ * @param {unknown} error
+ */
+function messageOf(error) {
+  if (!(error instanceof Error) || process.env.DEBUG) return error
+  const advice = `To see where this error comes from, type ${setVariable('DEBUG', '1')} and run the command again.`
+  return `${error.message || error.name}\n(${advice})`
+}
+
+/**
+ * Node's message also has advice about arguments that begin with a dash.
+ * @param {Error} error
+ */
+function explain(error) {
+  if (error.name === 'UsageError') return error.message
+  return `${error.message.split('. ')[0]}.\n\n${helpOf(fileOf(command))}`
+}
+
+/** @param {unknown} error @returns {error is Error} */
+function isUsageError(error) {
+  return (
+    error instanceof Error &&
+    (error.name === 'UsageError' || String(Reflect.get(error, 'code')).startsWith('ERR_PARSE_ARGS'))
+  )
+}
+
+async function runInOwnProcess() {
+  const mine = learnersLabs()
+  const compiled = await compiledFile()
+  const hooks = compiled ? [] : [import.meta.resolve('#loading/register.mjs')]
+  if (renamesCommands) hooks.push(pathToFileURL(join(here, 'name-commands.mjs')).href)
+  const child = spawn(
+    process.execPath,
+    [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? fileOf(command), ...args],
+    {
+      stdio: 'inherit',
+      env: { ...process.env, LAB_MINE: mine, ...(!isPackage && { NODE_COMPILE_CACHE: compiledCode }) },
+    },
+  )
+  // The terminal sends Ctrl-C to the child as well: wait until it has cleaned up.
+  process.on('SIGINT', () => {})
+  // A signal to this process alone must stop a cluster, too. SIGTERM never counts as a second Ctrl-C there.
+  // On Windows, it would end the child before that has cleaned up.
+  if (command === 'up' && process.platform !== 'win32') {
+    for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => child.kill('SIGTERM'))
+  }
+  process.on('SIGTERM', () => child.kill('SIGTERM'))
+  child.on('error', (error) => {
+    console.error(`Cannot start Node.js: ${error.message}`)
+    process.exitCode = 1
+  })
+  child.on('exit', (code, signal) => {
+    process.exitCode = code ?? (signal === 'SIGINT' ? 130 : 143)
+  })
+}
+
+/** The value of `--mine`, before any of the command's own code can be loaded. */
+function learnersLabs() {
+  const at = args.findIndex((arg) => arg === '--mine' || arg.startsWith('--mine='))
+  if (at === -1) return ''
+  return args[at]?.includes('=') ? (args[at]?.slice('--mine='.length) ?? '') : (args[at + 1] ?? '')
+}

@@ -1,0 +1,191 @@
+/**
+ * A learner's first day, with the real commands as processes, in a copy of the kit.
+ *
+ * It runs on Linux, macOS and Windows. So it needs no shell, no kubectl and no signal, and on Windows no link.
+ */
+import { spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { outsideOfTests } from '#authoring/gate/command-line.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import type { ClusterState } from '#cluster/data/cluster-state.ts'
+import { readRecord } from '#course/lessons/record-file.ts'
+import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { INCIDENTS } from '#incidents/list.ts'
+import { scenarioOf, seedFor } from '#incidents/start.ts'
+import type { Deployment, Pod } from '#kit/api/objects.ts'
+import { type Resource, resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { isAlive } from '#kit/system/processes.ts'
+import type { SubmissionGrade } from '../checker/shared/results.ts'
+import { createLearnersCopy, leaveLitter } from './testing/learners-copy.ts'
+
+const SCHEDULER = 'labs/03-scheduler/src/small-scheduler.ts'
+const QUEUE = 'labs/03-scheduler/src/queue.ts'
+const RIGHT_QUEUE = readFileSync(join(repositoryRoot, 'solutions/03-scheduler/queue.ts'), 'utf8')
+/** The checker may give a submission that hangs two attempts of two minutes. */
+const GRADING_TIMEOUT_MS = 600_000
+
+/** As on a Mac, the commands reach the temporary folder through a link. Windows does not read TMPDIR. */
+const TMPDIR = join(tmpdir(), `link-${randomBytes(4).toString('hex')}`)
+
+let root: string
+beforeAll(() => {
+  root = createLearnersCopy()
+  if (process.platform !== 'win32') symlinkSync(tmpdir(), TMPDIR)
+})
+afterAll(() => {
+  if (process.platform !== 'win32') unlinkSync(TMPDIR)
+  rmSync(root, { recursive: true, force: true, maxRetries: 10 })
+})
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+
+/** As `npm run` starts a command. */
+function start(...args: string[]) {
+  // `down` looks for containers, and must leave those of the machine's engine alone.
+  const env = { ...outsideOfTests(), TMPDIR, NO_COLOR: '1', DOCKER_HOST: `unix://${join(root, 'no-engine')}` }
+  const child = spawn(process.execPath, ['cli/start.mjs', ...args], { cwd: root, env })
+  let stdout = ''
+  let output = ''
+  child.stdout.on('data', (text) => (stdout += text))
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
+  const exitCode = new Promise((resolve) => child.on('close', resolve))
+  return {
+    type: (line: string) => child.stdin.write(`${line}\n`),
+    output: () => output,
+    /** Ends the input, and waits for one of these exit codes. Resolves with the standard output. */
+    async endsWith(...expected: number[]): Promise<string> {
+      child.stdin.end()
+      const actual = await exitCode
+      expect(expected, `${args.join(' ')}\n${output}`).toContain(actual)
+      return stdout
+    },
+  }
+}
+
+it('passes a lesson', async () => {
+  const lesson = start('lesson')
+  lesson.type('1')
+  await expect.poll(lesson.output).toContain(`Write in ${SCHEDULER}`)
+  const firstLine = read(SCHEDULER).replace('// Your first line goes here.', "await bind(pod, 'node-1')")
+  writeFileSync(join(root, SCHEDULER), firstLine)
+  await expect.poll(() => readRecord(root, 'scheduler-1').passed).toBe(true)
+  await lesson.endsWith(0)
+})
+
+it('passes a shop lesson', async () => {
+  const takeCheckpoint = start('lesson', 'scheduler-loop')
+  for (const line of ['1', 'c']) takeCheckpoint.type(line)
+  await takeCheckpoint.endsWith(0)
+
+  const shop = start('lesson', 'shop-open')
+  shop.type('kubectl apply -f shop.yaml')
+  await expect.poll(shop.output).toContain('created')
+  const manifest = '.lab/shop/shop-open/shop.yaml'
+  writeFileSync(join(root, manifest), read(manifest).replace('replicas: 1', 'replicas: 3'))
+  shop.type('kubectl apply -f shop.yaml')
+  await expect.poll(() => readRecord(root, 'shop-open').passed).toBe(true)
+  await shop.endsWith(0)
+})
+
+it('passes a step, and resets it', async () => {
+  const stub = read(QUEUE)
+  await start('lab', '3.1').endsWith(1)
+  await start('hint', '3.1').endsWith(0)
+  await start('guide', '3.1').endsWith(0)
+  // With the line ends of an editor on Windows.
+  writeFileSync(join(root, QUEUE), RIGHT_QUEUE.replaceAll('\n', '\r\n'))
+  await start('lab', '3.1').endsWith(0)
+  await start('reset', '3').endsWith(0)
+  expect(read(QUEUE)).toBe(stub)
+})
+
+it('solves an incident', async () => {
+  const incident = INCIDENTS.find(({ id }) => id === 'pending-pods')!
+  const seed = seedFor(incident, 'taint')
+  const [repair] = Object.values(scenarioOf(incident, seed).scenario.repairs)
+  await start('incident', `${INCIDENTS.indexOf(incident) + 1}`, '--seed', `${seed}`).endsWith(0)
+  onTestFinished(async () => void (await start('incident', 'stop').endsWith(0)))
+  await start('incident', 'check').endsWith(1)
+  await start('incident', 'run', repair!).endsWith(0)
+  await start('incident', 'check').endsWith(0)
+})
+
+/** Starts a cluster with simulated containers, and stops it when the test has ended. */
+async function startCluster(name: string, ...flags: string[]) {
+  const cluster = (...args: string[]) => start('cluster', ...args, '--name', name)
+  onTestFinished(async () => void (await cluster('down', '--delete-data').endsWith(0)))
+  await start('up', '--name', name, '--runtime', 'fake', '--detach', ...flags).endsWith(0)
+  const client = createApiClient(loadKubeconfig(clusterDirectory(name, root).kubeconfig), 'learner')
+  onTestFinished(() => client.close())
+  const labels = { app: 'web' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:1' }] } }
+  return {
+    cluster,
+    client,
+    state: async (): Promise<ClusterState> => JSON.parse(await cluster('status', '--json').endsWith(0)),
+    /** @param resource Deployments or ReplicaSets */
+    createWeb: (resource: Resource) =>
+      client.create(resource, {
+        apiVersion: 'apps/v1',
+        kind: resource.kind,
+        metadata: { name: 'web', namespace: 'default' },
+        spec: { replicas: 2, selector: { matchLabels: labels }, template },
+      }),
+    async pods(): Promise<string[]> {
+      const { items } = await client.list<Pod>(resources.pods, { namespace: 'default' })
+      return items.map(({ spec, status }) => `${spec?.containers[0]?.image} ${status?.phase}`)
+    },
+  }
+}
+
+it('starts a cluster, rolls out a Deployment, kills a component, and stops the cluster', async () => {
+  const { cluster, client, state, createWeb, pods } = await startCluster('default', '--etcd-members', '1')
+  await createWeb(resources.deployments)
+  await expect.poll(pods).toEqual(['web:1 Running', 'web:1 Running'])
+
+  await cluster('kill', 'kube-scheduler').endsWith(0)
+  const newImage = [{ op: 'replace', path: '/spec/template/spec/containers/0/image', value: 'web:2' }]
+  const web = { namespace: 'default', name: 'web' }
+  await client.patch<Deployment>(resources.deployments, web, 'application/json-patch+json', newImage)
+  await expect.poll(pods).toEqual(['web:2 Running', 'web:2 Running'])
+
+  const { supervisorPid, components } = await state()
+  expect(components['kube-scheduler']?.restarts).toBe(1)
+  await cluster('down').endsWith(0)
+  const pids = [supervisorPid, ...Object.values(components).map(({ pid }) => pid!)]
+  expect(pids.filter(isAlive)).toEqual([])
+  await cluster('status').endsWith(1)
+})
+
+it('starts the small cluster, and cleans up after its supervisor was killed', async () => {
+  const { cluster, state, createWeb, pods } = await startCluster('small', '--small')
+  await createWeb(resources.replicaSets)
+  await expect.poll(pods).toEqual(['web:1 Running', 'web:1 Running'])
+
+  const { supervisorPid, components } = await state()
+  process.kill(supervisorPid, 'SIGKILL')
+  await expect.poll(() => isAlive(supervisorPid)).toBe(false)
+  await cluster('down').endsWith(0)
+  await expect.poll(() => Object.values(components).filter(({ pid }) => isAlive(pid!))).toEqual([])
+})
+
+it('grades two submissions, of which one hangs', { timeout: GRADING_TIMEOUT_MS }, async () => {
+  const hanging = RIGHT_QUEUE.replace(/^export function backoffMs.*/m, '$&\n  for (;;);')
+  writeFiles(join(root, 'class/bob'), [[QUEUE, hanging]])
+  writeFileSync(join(root, 'class/ann.zip'), zipSync({ [QUEUE]: Buffer.from(RIGHT_QUEUE) }))
+  leaveLitter(join(root, 'class'))
+  // On a busy machine, the checker does not blame the code that hangs. It asks to grade it again, and exits with 1.
+  const report = await start('checker', 'class', '--step', '3.1', '--trust', '--format', 'json').endsWith(0, 1)
+  const [ann, bob]: SubmissionGrade[] = JSON.parse(report).submissions
+  expect(ann).toMatchObject({ id: 'ann', status: 'graded', points: 10 })
+  expect(bob).toMatchObject({ id: 'bob', points: 0 })
+  expect(bob!.reason ?? bob!.labs[0]!.steps[0]!.detail).toMatch(/endless loop|time limit|too busy/)
+})

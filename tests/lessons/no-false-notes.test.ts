@@ -1,0 +1,36 @@
+/** Right code gets no note, and passes with the probe in it: each checkpoint, each solution, and the other designs. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { readSlips } from '#course/slips/read-slips.ts'
+import { listFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { playAndRead } from './play-and-read.ts'
+
+const DESIGNS = join(root, 'tests/small')
+
+describe.each(readChapters(root))('the chapter $id', (chapter) => {
+  const checkpoints = readCheckpoints(root, chapter)
+  const designs = listFiles(DESIGNS).filter((path) => path.endsWith(`other-${chapter.id}.ts`))
+  const textOf = (design: string) => readFileSync(join(DESIGNS, design), 'utf8')
+
+  it('has no slip and no type error that a failed run would show', () => {
+    expect(designs).not.toEqual([])
+    for (const text of [...checkpoints, ...designs.map(textOf)]) {
+      expect(readSlips(root, { file: chapter.file, text }, true)).toEqual([])
+    }
+  })
+
+  it.each(chapter.lessons)('gets no note in the scene of $name', async (lesson) => {
+    const { said } = await playAndRead(chapter, { ...lesson, alsoPasses: [] }, checkpoints[lesson.number]!)
+    expect(said.map(({ lead }) => lead?.text)).toEqual(['Passed.'])
+  })
+
+  // A design need not pass the scenes that only lessons have, and a released one need not pass the stricter ones.
+  it.each(designs)('gets no note in a run of %s', async (design) => {
+    const { played } = await playAndRead(chapter, chapter.lessons.at(-1)!, textOf(design))
+    expect(played).toMatchObject({ notes: [] })
+  })
+})
