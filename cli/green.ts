@@ -9,15 +9,15 @@
  *
  * With --released, the solutions of earlier releases run with the tests of this version. Solved steps must stay green.
  * A step does not run if its tests would load the same code as with today's solution, or with a newer release.
- * To check only some releases, name their commits as in `kit/course/carry/releases.ts`.
+ * To check only some releases, name their commits as in `kit/course/migrate/releases.ts`.
  */
 
 import { parseArgs } from 'node:util'
 import { runBegunSteps } from '#authoring/gate/begun-steps.ts'
-import { carryReleases } from '#authoring/gate/released-labs.ts'
+import { migrateReleases } from '#authoring/gate/released-labs.ts'
 import { runHalves, runSolved, type SolvedStep } from '#authoring/gate/solved-steps.ts'
-import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
+import { RELEASES } from '#course/migrate/releases.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
@@ -52,7 +52,7 @@ export async function main(args: string[]): Promise<number> {
   } else {
     const withChosenSteps = labs.map((lab) => ({ ...lab, steps: lab.steps.filter(chosen) }))
     const releases = named.length > 0 ? named : RELEASES
-    for (const { release, tree, steps } of carryReleases(repositoryRoot, withChosenSteps, releases)) {
+    for (const { release, tree, steps } of migrateReleases(repositoryRoot, withChosenSteps, releases)) {
       if (!tree) {
         console.error(`Release ${release} is not in this clone. To get it: git fetch --unshallow`)
         isRight = false

@@ -13,10 +13,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { readExports } from '#course/carry/homes.ts'
-import { findBeginning } from '#course/carry/released-stubs.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { importRecords, readRecords } from '#course/lessons/record-file.ts'
+import { readExports } from '#course/migrate/homes.ts'
+import { findBeginning } from '#course/migrate/released-stubs.ts'
 import { keepNotes } from '#course/passes/note-file.ts'
 import { backupFolder, generateStubTree, labNames, listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
 import { printable } from '#course/terminal/layout.ts'
@@ -25,8 +25,8 @@ import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { type Texts, textsOfLab } from '#pages/course-data/lab-data.ts'
 import { readChapterFiles } from '#pages/lessons/chapter-files.ts'
-import { run as carry } from '#pages/saved-work/carry-work.ts'
 import { mergeWork } from '#pages/saved-work/incoming-work.ts'
+import { run as migrate } from '#pages/saved-work/migrate-work.ts'
 import { NOT_OURS, readFiles } from '#pages/saved-work/read-files.ts'
 import { SHOP_MANIFEST } from '../kit/examples/shop/releases.ts'
 
@@ -48,7 +48,7 @@ export async function main(args: string[]): Promise<number> {
           beginnings: findBeginnings(texts, stubs),
           exports: [...readExports(root)],
           chapters: readChapterFiles(root),
-          carry,
+          migrate,
         },
       )
   const changed = Object.entries(taken).filter(([path, text]) => text !== own.texts[path])

@@ -20,7 +20,7 @@ import { type ChapterStop, closingLessonOf, isBeforeEnding, stopsOf } from '#cou
 import { ask } from '#course/lessons/terminal/ask.ts'
 import { createInputs } from '#course/lessons/terminal/inputs.ts'
 import { printList, printReply, printText } from '#course/lessons/terminal/lesson-screen.ts'
-import { createLessonPlayer } from '#course/lessons/terminal/play-apart.ts'
+import { createLessonPlayer } from '#course/lessons/terminal/play-in-subprocess.ts'
 import { type TakenLesson, type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
 import { takeShopLesson } from '#course/lessons/terminal/take-shop-lesson.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'

@@ -6,7 +6,7 @@
  */
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { readExports } from '#course/carry/homes.ts'
+import { readExports } from '#course/migrate/homes.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { workshopFiles } from './edition/workshop-files.ts'

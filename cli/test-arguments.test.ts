@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { copyWithoutLitter } from '#kit/system/copy.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { parseTestArguments } from './test-arguments.ts'
 import { describeStepNumber, describeUnknownFlag, VITEST_FLAGS } from './test-flags.mjs'
 
@@ -40,7 +40,7 @@ it('an unknown flag is refused before packages are installed', () => {
   const root = mkdtempSync(join(tmpdir(), 'test-flags-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
   for (const path of ['package.json', 'kit/loading', 'kit/core/system', 'cli']) {
-    copyWithoutLitter(join(repositoryRoot, path), join(root, path))
+    copyWithoutJunk(join(repositoryRoot, path), join(root, path))
   }
   const args = ['cli/start.mjs', 'test', '--lab', '3']
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })

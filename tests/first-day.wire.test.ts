@@ -24,7 +24,7 @@ import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isAlive } from '#kit/system/processes.ts'
 import type { SubmissionGrade } from '../checker/shared/results.ts'
-import { createLearnersCopy, leaveLitter } from './testing/learners-copy.ts'
+import { createLearnersCopy, leaveJunkFiles } from './testing/learners-copy.ts'
 
 const SCHEDULER = 'labs/03-scheduler/src/small-scheduler.ts'
 const QUEUE = 'labs/03-scheduler/src/queue.ts'
@@ -181,7 +181,7 @@ it('grades two submissions, of which one hangs', { timeout: GRADING_TIMEOUT_MS }
   const hanging = RIGHT_QUEUE.replace(/^export function backoffMs.*/m, '$&\n  for (;;);')
   writeFiles(join(root, 'class/bob'), [[QUEUE, hanging]])
   writeFileSync(join(root, 'class/ann.zip'), zipSync({ [QUEUE]: Buffer.from(RIGHT_QUEUE) }))
-  leaveLitter(join(root, 'class'))
+  leaveJunkFiles(join(root, 'class'))
   // On a busy machine, the checker does not blame the code that hangs. It asks to grade it again, and exits with 1.
   const report = await start('checker', 'class', '--step', '3.1', '--trust', '--format', 'json').endsWith(0, 1)
   const [ann, bob]: SubmissionGrade[] = JSON.parse(report).submissions

@@ -18,7 +18,7 @@ import {
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 /** A shorter line, such as `return undefined`, gives nothing away. */
 const TELLING_LENGTH = 30

@@ -76,8 +76,8 @@ function problemOf({ wrong, fails = '' }: Variant, { title, failure }: LessonRun
   if (!failure) return wrong ? 'passes the lesson.' : undefined
   const message = `${failure.message} ${failure.thrown ?? ''}`.trim()
   if (!wrong) return `is right, and fails "${title}": ${message}`
-  // A slip in an edit would fail, too, and prove nothing. So `fails` must name such an error, if it is meant.
-  const [slip = ''] = /^(Reference|Type)Error/.exec(failure.thrown ?? '') ?? []
-  const isAsTold = new RegExp(fails).test(message) && fails.includes(slip)
+  // A mistake in an edit would fail, too, and prove nothing. So `fails` must name such an error, if it is meant.
+  const [mistake = ''] = /^(Reference|Type)Error/.exec(failure.thrown ?? '') ?? []
+  const isAsTold = new RegExp(fails).test(message) && fails.includes(mistake)
   return isAsTold ? undefined : `fails "${title}" in another way: ${message}`
 }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { runsOf, viewOf } from '#course/switches/view.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { createCollector } from '#pages/linker/collect-modules.ts'
 import { createLinker } from '#pages/linker/linker.ts'
 import type { playPuzzle } from '#pages/puzzle/play-puzzle.ts'
@@ -112,7 +112,7 @@ it.each([
   ['6.2', rulesWith('withProbability'), 'contains a function'],
   ['6.2', 'const rules = 3', 'Your result was `3`'],
   ['2.1', 'namespace = ‘test’', 'straight quotation marks'],
-])("a newcomer's slip in %s is explained: %s", async (step, text, words) => {
+])("a newcomer's mistake in %s is explained: %s", async (step, text, words) => {
   const [round] = await play(sources.find(({ puzzle }) => puzzle.step === step)!, text)
   expect(`${round!.failure?.message} ${round!.failure?.advice}`).toContain(words)
 })

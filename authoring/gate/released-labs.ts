@@ -1,5 +1,5 @@
 /**
- * The labs as learners have solved them on each release: the release's solutions, carried into the stubs of this
+ * The labs as learners have solved them on each release: the release's solutions, migrated into the stubs of this
  * version as by an update. They come from git's history.
  *
  * Most of this code is the same as today's solution, or as that of a newer release. Only the rest needs a run.
@@ -10,9 +10,9 @@ import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
 import { Repository } from '#cli/update/repository.ts'
-import { partsToWrite, readReleasedStubs } from '#course/carry/released-stubs.ts'
-import type { Release } from '#course/carry/releases.ts'
 import type { Lab, Step } from '#course/catalog.ts'
+import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
+import type { Release } from '#course/migrate/releases.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import {
   createPristineTree,
@@ -21,7 +21,7 @@ import {
   readKitParts,
 } from '../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../checker/shared/submission.ts'
-import { carryInto } from './solved-steps.ts'
+import { migrateInto } from './solved-steps.ts'
 
 export interface ReleasedStep {
   readonly lab: Lab
@@ -56,7 +56,7 @@ const NOT_DEMANDED: readonly { readonly release: Release; readonly file: string;
 ]
 
 /** Yields one release after the other, the newest first. All use one tree, because copying the kit is slow. */
-export function* carryReleases(
+export function* migrateReleases(
   root: string,
   labs: readonly Lab[],
   releases: readonly Release[],
@@ -73,7 +73,7 @@ export function* carryReleases(
         yield { release, tree: undefined, steps: [] }
         continue
       }
-      carryInto(tree.root, kit, solutions)
+      migrateInto(tree.root, kit, solutions)
       const steps = labs.flatMap((lab) => {
         const codeOf = readOwnCode(kit, tree.root, lab)
         return stepsOf(release, lab).map((step) => {
@@ -119,22 +119,22 @@ function readReleasedSolutions(root: string, release: Release, labs: readonly La
 }
 
 /**
- * Returns a function that gives the code in which a step's run differs from one with today's solution: all carried
+ * Returns a function that gives the code in which a step's run differs from one with today's solution: all migrated
  * files that its tests load and that are not the solution's. The stub of another step does not count, because the
  * solution stands in for it.
  */
 function readOwnCode(kit: KitParts, tree: string, lab: Lab): (step: Step) => string {
   const folder = `solutions/${lab.name}/`
-  const carried = readFiles(join(tree, 'labs', lab.name, 'src'), true)
+  const migrated = readFiles(join(tree, 'labs', lab.name, 'src'), true)
   const stubs = kit.stubs.get(lab.name)!.files
-  const differing = [...carried].flatMap(([path, text]) => {
+  const differing = [...migrated].flatMap(([path, text]) => {
     const solution = join(tree, folder, path)
     const code = withoutComments(text)
     const isSolution = existsSync(solution) && code === withoutComments(readFileSync(solution, 'utf8'))
     return isSolution ? [] : [{ path, code, isStub: text === stubs.get(path) }]
   })
   const graph = createImportGraph((path) => {
-    const own = path.startsWith(folder) ? carried.get(path.slice(folder.length)) : undefined
+    const own = path.startsWith(folder) ? migrated.get(path.slice(folder.length)) : undefined
     return own ?? readFileSync(join(tree, path), 'utf8')
   })
   return (step) => {

@@ -1,7 +1,7 @@
 /** Steps that were solved on a release pass in this version. It needs git's history. */
 import { expect, it } from 'vitest'
-import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
+import { RELEASES } from '#course/migrate/releases.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'

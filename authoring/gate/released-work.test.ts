@@ -6,13 +6,13 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
+import { RELEASES } from '#course/migrate/releases.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'
 import { FRUGAL, ONE_CHECKER } from './frugal-tsc.ts'
-import { carryReleases } from './released-labs.ts'
+import { migrateReleases } from './released-labs.ts'
 
 const TSC = join(root, 'node_modules', 'typescript', 'bin', 'tsc')
 
@@ -23,7 +23,7 @@ const include = isStepChosen()
   : ['.']
 
 it('labs that were solved on a release type-check in this version', { timeout: 0 }, ({ skip }) => {
-  for (const { release, tree, steps } of carryReleases(root, labs, sample('gate/released-work', RELEASES))) {
+  for (const { release, tree, steps } of migrateReleases(root, labs, sample('gate/released-work', RELEASES))) {
     if (!tree) return skip('this copy lacks the Git history of the releases')
     if (steps.every(({ sameAs }) => sameAs)) continue
     const project = join(tree.root, 'labs', 'tsconfig.checked.json')

@@ -11,7 +11,7 @@ import { readParts } from '#course/runner/parts/parts.ts'
 import type { LabSteps } from '#course/runner/testing/lab-projects.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
-import { carrySubmission, SUBMITTED } from '../../checker/judge/carry-submission.ts'
+import { migrateSubmission, SUBMITTED } from '../../checker/judge/migrate-submission.ts'
 import { createPristineTree, type KitParts, readKitParts } from '../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../checker/shared/submission.ts'
 
@@ -42,7 +42,7 @@ export async function runHalves(root: string, labs: readonly Lab[], chosen: (ste
     if (selection.every(({ steps }) => steps.length === 0)) continue
     const tree = createPristineTree(kit, { labs: new Map() })
     try {
-      carryInto(tree.root, kit, new Map(solved.map((each) => [each.lab.name, new Map(filesOf(each))])))
+      migrateInto(tree.root, kit, new Map(solved.map((each) => [each.lab.name, new Map(filesOf(each))])))
       await runSolved(tree.root, selection, report)
     } finally {
       tree.remove()
@@ -50,15 +50,15 @@ export async function runHalves(root: string, labs: readonly Lab[], chosen: (ste
   }
 }
 
-/** Resets the labs in a copy of the kit to their stubs, and carries these files into them. */
-export function carryInto(copy: string, kit: KitParts, labs: Submission['labs']): void {
+/** Resets the labs in a copy of the kit to their stubs, and migrates these files into them. */
+export function migrateInto(copy: string, kit: KitParts, labs: Submission['labs']): void {
   for (const [lab, stubs] of kit.stubs) {
     const folder = join(copy, 'labs', lab)
     rmSync(join(folder, 'src'), { recursive: true })
     writeFiles(join(folder, 'src'), stubs.files)
     writeFiles(join(folder, SUBMITTED), labs.get(lab) ?? [])
   }
-  for (const lab of labs.keys()) carrySubmission(copy, lab)
+  for (const lab of labs.keys()) migrateSubmission(copy, lab)
 }
 
 /** Tests that need Docker find no other mistakes than the rest, and are left out. */

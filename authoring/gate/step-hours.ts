@@ -5,8 +5,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { mentions } from '#course/carry/merge-parts.ts'
 import type { Lab, Step } from '#course/catalog.ts'
+import { mentions } from '#course/migrate/merge-parts.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
 

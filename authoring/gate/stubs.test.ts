@@ -10,7 +10,7 @@ import { readParts } from '#course/runner/parts/parts.ts'
 import { runStubs } from '#course/stubs/command.ts'
 import { generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { outdatedTexts } from './generated-texts.ts'
 

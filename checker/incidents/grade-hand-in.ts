@@ -2,7 +2,7 @@
  * The points for one hand-in: all if the outcome is right, otherwise none.
  *
  * Mended code runs in the same process as the incident's check, and could forge the verdict. So it must also pass the
- * tests of the step that the bug belongs to, which are judged apart from it, as those of the labs are.
+ * tests of the step that the bug belongs to, which are judged over RPC from it, as those of the labs are.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { checkLinked } from '#pages/incidents/check-linked.ts'
-import { sendAnswer } from '../judge/apart/pipe.ts'
+import { sendAnswer } from '../judge/rpc/pipe.ts'
 
 const [, program = '', pipes = ''] = process.argv
 const read = (name: string) => JSON.parse(readFileSync(join(dirname(program), name), 'utf8'))

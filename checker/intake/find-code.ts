@@ -9,7 +9,7 @@ import { lstatSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { isLitter, listFolder } from '#kit/system/litter.ts'
+import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { exportsOf } from '../shared/exports-of.ts'
 import { ARCHIVE, CODE, copyNumber, isBackup, originalFile, originalFolder, withoutTextEnding } from './copy-names.ts'
 import { readNote, type Work } from './take-in.ts'
@@ -96,7 +96,7 @@ function filesBelow(
   if (parts.length > MAX_DEPTH) return []
   const entries = readdirSync(join(folder, ...parts), { withFileTypes: true })
   return entries
-    .filter(({ name }) => !isLitter(name) && isWanted(name, parts))
+    .filter(({ name }) => !isJunk(name) && isWanted(name, parts))
     .flatMap((entry) => {
       const from = [...parts, entry.name]
       if (entry.isDirectory()) return filesBelow(folder, isWanted, from)

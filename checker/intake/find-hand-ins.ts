@@ -2,7 +2,7 @@
 import { lstatSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type HandIn, parseHandIn } from '#incidents/hand-in.ts'
-import { isLitter, listFolder } from '#kit/system/litter.ts'
+import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { INCIDENTS_FOLDER } from '../shared/incident-steps.ts'
 import { copyNumber, JSON_FILE } from './copy-names.ts'
 import { readNote, readRegularFile, type Work } from './take-in.ts'
@@ -33,7 +33,7 @@ export function holdsHandIns(folder: string, isOfOneStudent: boolean): boolean {
 export function handInsBelow(folder: string, depth = 0): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name)
-    if (SKIPPED.test(entry.name) || isLitter(entry.name)) return []
+    if (SKIPPED.test(entry.name) || isJunk(entry.name)) return []
     if (entry.isDirectory()) return depth < MAX_DEPTH ? handInsBelow(path, depth + 1) : []
     const isRenamed = () => depth === 0 && JSON_FILE.test(entry.name) && readNote(path)?.includes('"moves"')
     return isNamedAsHandIn(entry.name) || isRenamed() ? [path] : []

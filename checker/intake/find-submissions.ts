@@ -7,7 +7,7 @@
 import { lstatSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import { isLitter, listFolder } from '#kit/system/litter.ts'
+import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import type { Owner } from '../shared/submission.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE, JSON_FILE, withoutExtension } from './copy-names.ts'
@@ -140,7 +140,7 @@ class Finder {
     if (findLabsFolder(path, this.#labs)) return this.#found(path, place, depth, allowance)
 
     const entries = readdirSync(path, { withFileTypes: true })
-      .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules' && !isLitter(name))
+      .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules' && !isJunk(name))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
     if (listFolder(path).length === 0) return nothing(place, 'it is empty')
     const isArchive = (name: string) => {

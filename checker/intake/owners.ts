@@ -4,7 +4,7 @@
  */
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import type { Owner } from '../shared/submission.ts'
 import { readNote } from './take-in.ts'

@@ -14,7 +14,7 @@ import {
   parseNotes,
 } from '#course/passes/pass-note.ts'
 import { memoize } from '#kit/memoize.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import type { NotedPasses } from '../shared/submission.ts'
 import { uploadOf } from './owners.ts'
 import { readNote, readRegularFile, type Work } from './take-in.ts'

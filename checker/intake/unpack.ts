@@ -25,7 +25,7 @@ import { extract } from 'tar-stream'
 import { type Entry, openPromise, validateFileName } from 'yauzl'
 import { NOTE_FILE } from '#course/passes/pass-note.ts'
 import { symlinkOrPlaceholder, withAllowedCharacters } from '#kit/system/files.mjs'
-import { isLitter } from '#kit/system/litter.ts'
+import { isJunk } from '#kit/system/junk-files.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
 import { MAX_RECORD_BYTES, RECORD_NAME } from './submitted-record.ts'
@@ -137,7 +137,7 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
 }
 
 function isIgnored(path: string): boolean {
-  return OF_TOOLS.test(path) || isLitter(path)
+  return OF_TOOLS.test(path) || isJunk(path)
 }
 
 /** The record of lessons, or a file of pass notes. */

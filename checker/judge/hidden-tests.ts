@@ -9,7 +9,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix, sep } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
-import { copyWithoutLitter } from '#kit/system/copy.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
 
 /** Under a lab's folder in a pristine tree, where its own tests are. */
 const PLACE = 'tests/hidden'
@@ -40,7 +40,7 @@ function hiddenStep(step: Step, folder: string): Step[] {
 export function copyHiddenTests(folder: string, lab: string): void {
   const number = Number(lab.split(sep).at(-1)!.slice(0, 2))
   for (const step of readdirSync(folder).filter((name) => name.match(/^(\d+)\.\d+$/)?.[1] === String(number))) {
-    copyWithoutLitter(join(folder, step), join(lab, PLACE, step))
+    copyWithoutJunk(join(folder, step), join(lab, PLACE, step))
     const paths = listFiles(join(lab, PLACE, step), true).filter((path) => path.endsWith('.ts'))
     for (const path of paths) redirectImports(lab, `${PLACE}/${step}/${path}`)
   }

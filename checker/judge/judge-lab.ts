@@ -3,7 +3,7 @@
  * file descriptor 3 as soon as it is known. The second number is how many milliseconds the code may take for an answer. With `parts` in
  * the place of `steps`, it finds the right parts of steps that it has judged before.
  *
- * Of a lab that is judged apart, it never loads a submitted file: the tests get modules that ask a sandbox.
+ * Of a lab that is judged over RPC, it never loads a submitted file: the tests get modules that ask a sandbox.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -29,14 +29,14 @@ import { reachVerdicts, type Verdict } from '#course/runner/verdict/verdict.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { GradeStatus, JudgedStep, LessonProgress } from '../shared/results.ts'
-import { isJudgedApart } from './apart/labs.ts'
-import { carrySubmission } from './carry-submission.ts'
 import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'
 import { highestLesson, type SceneResults, sceneResults, writeSceneTests } from './highest-lesson.ts'
 import { judgeParts } from './judge-parts.ts'
+import { migrateSubmission } from './migrate-submission.ts'
 import { findMinified } from './minified.ts'
 import { findReaches } from './reaches.ts'
+import { isJudgedOverRpc } from './rpc/labs.ts'
 import { isolationNamed } from './sandbox/isolate.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
 import { type Bench, runTrial, type Sandboxed, withSandboxes } from './test-bench.ts'
@@ -68,16 +68,16 @@ const tellTime = () => {
 }
 
 /** The submission's code. `src` cannot keep it, because rounds put our code there. */
-const carriedFile = join(folder, 'carried.json')
-const begun = job === 'steps' ? carry() : steps
-const carried = JSON.parse(readFileSync(carriedFile, 'utf8')) as { texts: [string, string][]; edited: string[] }
-const own: LabTexts = new Map(carried.texts)
+const migratedFile = join(folder, 'migrated.json')
+const begun = job === 'steps' ? migrate() : steps
+const migrated = JSON.parse(readFileSync(migratedFile, 'utf8')) as { texts: [string, string][]; edited: string[] }
+const own: LabTexts = new Map(migrated.texts)
 const tasks = tasksOf(repositoryRoot, lab)
 const parts = writtenParts(tasks, (file) => own.get(file))
 const code: LabCode = {
   lab,
   tasks,
-  edited: carried.edited,
+  edited: migrated.edited,
   read: (path) => own.get(path) ?? readFileSync(join(repositoryRoot, path), 'utf8'),
   // The submission cannot know the names of our helpers.
   suffix: `$${randomBytes(8).toString('hex')}`,
@@ -93,13 +93,13 @@ tellTime()
 process.exit(0)
 
 /** Returns the steps that are begun. */
-function carry(): Step[] {
-  const { submitted, untouched } = carrySubmission(repositoryRoot, lab.name)
+function migrate(): Step[] {
+  const { submitted, untouched } = migrateSubmission(repositoryRoot, lab.name)
   const files = readFiles(join(folder, 'src'), true)
   const fromRoot = (path: string) => `labs/${lab.name}/src/${path}`
   const texts = [...files].map(([path, text]) => [fromRoot(path), text])
   const edited = [...files.keys()].filter((path) => !untouched.has(path)).map(fromRoot)
-  writeFileSync(carriedFile, JSON.stringify({ texts, edited }))
+  writeFileSync(migratedFile, JSON.stringify({ texts, edited }))
   tell({ reaches: [...findMinified(submitted), ...findReaches(submitted)] })
   // Nobody passes a step with its stubs as they are: to run its tests would only take time.
   const isBegun = ({ files }: Step) => files.length === 0 || files.some((path) => !untouched.has(path))
@@ -180,7 +180,7 @@ async function runSteps(sandboxed: Sandboxed, together: readonly Step[], take: (
     },
     errorEscaped(run) {
       // Test files share threads, so the error may be what is left of another step.
-      if (isJudgedApart() && together.length > 1) again.push(run.step)
+      if (isJudgedOverRpc() && together.length > 1) again.push(run.step)
       else take(run)
     },
   })

@@ -9,7 +9,7 @@ import { ownPlaces } from '#loading/plugins/own-places.mjs'
 
 /** From the root of a pristine tree, in which the judge also runs. */
 export const JUDGE = 'checker/judge/judge-lab.mjs'
-export const BUNDLER = 'checker/judge/apart/bundle-submission.mjs'
+export const BUNDLER = 'checker/judge/rpc/bundle-submission.mjs'
 
 /** @param root of a pristine tree */
 export async function buildJudge(root: string): Promise<void> {

@@ -5,9 +5,9 @@
  */
 import type { Lab } from '#course/catalog.ts'
 import type { GradeStatus, JudgedPart, JudgedStep, LabGrade, LessonProgress, StepGrade } from '../shared/results.ts'
-import { isJudgedApart } from './apart/labs.ts'
 import { type Execution, runJudge } from './judge-process.ts'
 import { JUDGE } from './judge-program.ts'
+import { isJudgedOverRpc } from './rpc/labs.ts'
 import type { Bounds, Isolation } from './sandbox/isolate.ts'
 import { ownerOf } from './sandbox/sandbox.ts'
 
@@ -42,7 +42,7 @@ export async function judgeLab(
   const { execution, report } = await run('steps', ids)
   const isWhole = ids.every((id) => report.steps.some(({ step }) => step === id))
   // It runs nothing of a submission, so its failure is no answer to the submission's code.
-  if (isJudgedApart() && execution.ended === 'exit' && execution.exitCode !== 0 && !isWhole) {
+  if (isJudgedOverRpc() && execution.ended === 'exit' && execution.exitCode !== 0 && !isWhole) {
     throw new Error(`the judge failed: ${causeIn(execution.output).slice(-MAX_FAILURE)}`)
   }
   const grade = gradeLab(lab, report, execution)
@@ -88,7 +88,7 @@ export function gradeLab(lab: Lab, report?: Report, execution?: Execution): LabG
     title: lab.title,
     steps,
     processorMs,
-    judgedApart: isJudgedApart(),
+    judgedApart: isJudgedOverRpc(),
     ...(execution && { seed: execution.seed }),
     ...(reaches.length > 0 && { reaches: reaches.map((reach) => reach.slice(0, MAX_REACH)) }),
   }

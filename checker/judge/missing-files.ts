@@ -4,7 +4,7 @@ import { exportsOf } from '../shared/exports-of.ts'
 import type { LabGrade, StepGrade } from '../shared/results.ts'
 
 const KEEP_NAMES = 'files must keep their names.'
-/** How `apart/bundle-submission.ts` and esbuild report the import of a file that is not in the sandbox. */
+/** How `rpc/bundle-submission.ts` and esbuild report the import of a file that is not in the sandbox. */
 const FAILED_IMPORT = /(?:Could not resolve "|a submission cannot import )([.#][^"\n]{0,100})/
 
 type Files = ReadonlyMap<string, string>

@@ -1,19 +1,19 @@
 /**
  * A fresh copy of the kit for one submission: our tests, kit and solutions, generated stubs, and beside them the learner's
- * files, which the judge carries into the stubs. What a submission leaves out is as if it had not been begun.
+ * files, which the judge migrates into the stubs. What a submission leaves out is as if it had not been begun.
  */
 import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { Files } from '#course/carry/carry-lab.ts'
-import { type Exports, readExports } from '#course/carry/homes.ts'
-import { readReleasedStubs } from '#course/carry/released-stubs.ts'
-import { RECORDED_STUBS } from '#course/carry/releases.ts'
+import { type Exports, readExports } from '#course/migrate/homes.ts'
+import type { Files } from '#course/migrate/migrate-lab.ts'
+import { readReleasedStubs } from '#course/migrate/released-stubs.ts'
+import { RECORDED_STUBS } from '#course/migrate/releases.ts'
 import { generateStubTree, labNames, type StubTree, writeFiles } from '#course/stubs/stub-tree.ts'
-import { copyWithoutLitter } from '#kit/system/copy.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 import type { Submission } from '../shared/submission.ts'
-import { EXPORTS, SUBMITTED } from './carry-submission.ts'
 import { copyHiddenTests } from './hidden-tests.ts'
+import { EXPORTS, SUBMITTED } from './migrate-submission.ts'
 
 /** What every submission needs, and takes long to compute: the stubs of all labs, and the location of each export. */
 export interface KitParts {
@@ -59,7 +59,7 @@ export function createPristineTree(parts: KitParts, submission: Submission): Pri
   const root = createFolderWithPackages('brain-and-muscle-checker-', packagesOf(source))
   // An installed kit has no lock file.
   for (const path of COPIED.filter((each) => existsSync(join(source, each)))) {
-    copyWithoutLitter(join(source, path), join(root, path))
+    copyWithoutJunk(join(source, path), join(root, path))
   }
   writeFileSync(join(root, EXPORTS), JSON.stringify([...exports]))
   const edited: string[] = []

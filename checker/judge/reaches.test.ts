@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { hostileSubmissions } from './hostile-submissions.ts'
 import { findReaches } from './reaches.ts'
 

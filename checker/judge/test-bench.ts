@@ -9,9 +9,9 @@ import type { Trial } from '#course/runner/parts/trials.ts'
 import { createLabRunner, type RunEvents } from '#course/runner/testing/run-labs.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { isJudgedApart } from './apart/labs.ts'
-import { setApart } from './apart/set-apart.ts'
 import { visibleIdOf } from './hidden-tests.ts'
+import { isJudgedOverRpc } from './rpc/labs.ts'
+import { startRpc } from './rpc/start-rpc.ts'
 import type { Isolation } from './sandbox/isolate.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
 
@@ -48,23 +48,23 @@ export async function withSandboxes<Result>(
   const read = (path: string) => texts.get(path) ?? code.read(path)
   const judged = round.map(({ id }) => visibleIdOf(id))
   // Where the code runs beside the tests, their loader brings the stand-ins.
-  const standIns = isJudgedApart() ? codeForSandbox({ ...code, read }, judged) : []
+  const standIns = isJudgedOverRpc() ? codeForSandbox({ ...code, read }, judged) : []
   // An earlier round may have left our version of what is judged now.
   rmSync(join(repositoryRoot, 'labs', lab.name, 'src'), { recursive: true, force: true })
   writeFiles(repositoryRoot, new Map([...own, ...texts, ...standIns]))
   const only = round.find(({ whole }) => whole)?.files
-  if (isJudgedApart()) process.env.JUDGED_APART = '1'
-  const apart = isJudgedApart() ? await setApart(repositoryRoot, lab.name, isolation, answerWithinMs, only) : undefined
+  if (isJudgedOverRpc()) process.env.JUDGED_OVER_RPC = '1'
+  const rpc = isJudgedOverRpc() ? await startRpc(repositoryRoot, lab.name, isolation, answerWithinMs, only) : undefined
   const result = await use({
     async run(steps, events, titles) {
-      const options = { stuckAfterMs: answerWithinMs, maxWorkers: TEST_FILES_AT_ONCE, ...apart?.runnerOptions }
+      const options = { stuckAfterMs: answerWithinMs, maxWorkers: TEST_FILES_AT_ONCE, ...rpc?.runnerOptions }
       const runner = await createLabRunner([{ lab, steps }], options)
       await runner.run(events, undefined, titles && { texts: new Map(), titles })
       await runner.close()
     },
-    endingOf: ({ tests }) => apart?.endOf(tests.map((test) => join(lab.name, test))),
+    endingOf: ({ tests }) => rpc?.endOf(tests.map((test) => join(lab.name, test))),
   })
-  await apart?.close()
+  await rpc?.close()
   return result
 }
 

@@ -3,7 +3,7 @@ import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import { noSuchComponent } from '#cluster/processes/running-state.ts'
 import { readPart } from '#cluster/readiness/boot-journal.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 const FOLLOWED_LINES = 100
 const FOLLOW_EVERY_MS = 200

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { versionNumber } from '#course/version-number.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { availableMemoryBytes } from '#kit/system/memory.ts'
 import { shellWord } from '../user-shell.mjs'
 

@@ -74,7 +74,7 @@ const LEFT_OUT = [
   new RegExp(`^cli/(${COMMANDS_LEFT_OUT})(\\.ts$|/)`),
   /^kit\/course\/mutants\.ts$/,
   // In the first release, the code of some of today's steps was given.
-  /^kit\/course\/carry\/(record-stubs|stubs-)/,
+  /^kit\/course\/migrate\/(record-stubs|stubs-)/,
 ]
 /** These have the causes and the repairs. */
 const INCIDENT_FILE = /^kit\/incidents\/((workloads|clusters|components)\/[^/]+|monday)\/.*\.ts$/

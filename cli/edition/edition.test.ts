@@ -51,7 +51,7 @@ describe('the kit for a class', () => {
     const paths = [...files.keys()]
     expect(paths.filter((path) => path.endsWith(PACKED_PARTS))).toEqual(packed)
     expect(findAnswers([...files].filter(([path]) => !packed.includes(path)))).toEqual([])
-    expect(paths.filter((path) => /mutants|carry\/stubs-|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
+    expect(paths.filter((path) => /mutants|migrate\/stubs-|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
   })
 
   it.each(readCatalog())('can leave out the recipes of lab $number, and nothing else', (lab) => {
@@ -225,9 +225,9 @@ describe('a kit for a class that is written again', () => {
     writeFileSync(queue(), readFileSync(queue(), 'utf8').replace("throw new Error('to do')", "return 'mine'"))
     writeFileSync(join(folder, 'notes.txt'), 'Ask about pop.')
 
-    const { carried, previous } = writeEdition(folder, edition('2', ['pop', 'push']), new Map())
+    const { migrated, previous } = writeEdition(folder, edition('2', ['pop', 'push']), new Map())
 
-    expect(carried).toEqual(['03-scheduler'])
+    expect(migrated).toEqual(['03-scheduler'])
     expect(readFileSync(queue(), 'utf8')).toMatch(/function pop\(\): string \{\n {2}return 'mine'[\s\S]*function push/)
     expect(existsSync(join(folder, 'labs/03-scheduler/tests/queue-1.test.ts'))).toBe(false)
     expect(existsSync(join(folder, previous!, 'labs/03-scheduler/src/queue.ts'))).toBe(true)

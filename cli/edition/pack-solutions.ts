@@ -8,7 +8,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
-import { exportsOf } from '#course/carry/homes.ts'
+import { exportsOf } from '#course/migrate/homes.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { bundle } from '#loading/bundle.mjs'

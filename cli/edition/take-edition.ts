@@ -1,7 +1,7 @@
 /** The program that `take-zip.ts` starts inside the new edition: `take-edition.ts <folder of the old one>`. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readExports } from '#course/carry/homes.ts'
+import { readExports } from '#course/migrate/homes.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as edition } from '#kit/repository-root.ts'
 import { describeWritten, hasEdition, writeEdition } from '../edition/write-edition.ts'

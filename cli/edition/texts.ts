@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { STUBS } from '#course/stubs/stub-tree.ts'
-import { LITTER } from '#kit/system/litter.ts'
+import { JUNK_FILES } from '#kit/system/junk-files.ts'
 import { LAB_OF } from '#loading/component-sources.ts'
 
 /** The text of .gitignore. npm packs no file of this name, so an installed kit has none to copy. */
-export const IGNORED = ['node_modules/', '.cluster/', '.lab/', ...LITTER, ''].join('\n')
+export const IGNORED = ['node_modules/', '.cluster/', '.lab/', ...JUNK_FILES, ''].join('\n')
 /** The same line ends on every system. A merge keeps the pass notes of both branches. */
 export const ATTRIBUTES = '* text=auto eol=lf\npassed-*.txt merge=union\n'
 /** A script that calls tsc begins with this command. */

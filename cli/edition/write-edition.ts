@@ -5,11 +5,11 @@
 import { createHash } from 'node:crypto'
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { Exports } from '#course/carry/homes.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
+import type { Exports } from '#course/migrate/homes.ts'
 import { backupFolder, HANDED_OUT, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
 import { renameSync } from '#kit/system/files.mjs'
-import { isLitter, listFolder } from '#kit/system/litter.ts'
+import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
@@ -25,8 +25,8 @@ type Files = ReadonlyMap<string, string | Buffer>
 export interface Written {
   /** Where an older edition lies now, with the work as it was: relative to the folder. */
   readonly previous: string | undefined
-  /** Labs in which somebody's work was carried into the new stubs. */
-  readonly carried: readonly string[]
+  /** Labs in which somebody's work was migrated into the new stubs. */
+  readonly migrated: readonly string[]
   /** What to look at, a line each. */
   readonly notes: readonly string[]
 }
@@ -88,8 +88,8 @@ export function writeEdition(
     .map(([path, { id }]) => [path, texts.get(id)!] as const)
   const newHashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))
   writeFiles(folder, [...files, [HANDED_OUT, JSON.stringify(newHashes)]])
-  const carried = new Set(merged.carried.map((path) => path.split('/')[1]!))
-  if (!isTeachers || !previous) return { previous, carried: [...carried], notes: [...notes, ...merged.notes] }
+  const migrated = new Set(merged.migrated.map((path) => path.split('/')[1]!))
+  if (!isTeachers || !previous) return { previous, migrated: [...migrated], notes: [...notes, ...merged.notes] }
 
   writeFiles(
     join(folder, previous),
@@ -108,7 +108,7 @@ export function writeEdition(
     ...restored.map((path) => `${path} is back, because the edition cannot run without it`),
     ...merged.notes.map((note) => note.replace(/yours is kept as .*/, 'yours is in the previous version')),
   )
-  return { previous, carried: [...carried], notes }
+  return { previous, migrated: [...migrated], notes }
 }
 
 /** Earlier versions left `.mine` files in a teacher's folder. Returns the paths of those that were still there. */
@@ -131,8 +131,8 @@ function readHashes(folder: string, notes: string[]): Hashes | undefined {
     const isEntry = ([path, hash]: [string, unknown]) => typeof hash === 'string' && isFile(path)
     const isObject = typeof hashes === 'object' && hashes !== null && !Array.isArray(hashes)
     if (isObject && Object.entries(hashes).every(isEntry)) {
-      // Earlier versions handed out the litter of the teacher's folder.
-      return Object.fromEntries(Object.entries(hashes).filter(([path]) => !isLitter(path)))
+      // Earlier versions handed out the junk of the teacher's folder.
+      return Object.fromEntries(Object.entries(hashes).filter(([path]) => !isJunk(path)))
     }
   } catch {
     // It is set aside below.
@@ -161,9 +161,9 @@ function readWork(folder: string, hashes: Hashes | undefined, treeOf: (files: Fi
 }
 
 /** What the owner of the folder should know, a line each. */
-export function describeWritten({ previous, carried, notes }: Written): string[] {
+export function describeWritten({ previous, migrated, notes }: Written): string[] {
   return [
-    ...(carried.length > 0 ? [`The written parts of ${carried.join(', ')} are in the new version, too.`] : []),
+    ...(migrated.length > 0 ? [`The written parts of ${migrated.join(', ')} are in the new version, too.`] : []),
     ...(previous ? [`The previous version is in ${previous}`] : []),
     ...(notes.length > 0 ? ['Please check these files:', ...notes.map((note) => `  ${note}`)] : []),
   ]

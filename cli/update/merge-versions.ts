@@ -1,11 +1,12 @@
 /**
  * The new version with a learner's work in it: three trees in, one out.
  *
- * `labs/NN/src` is carried part by part (`carry-lab.ts`). Other files: what only one side changed is taken from that side; what both
+ * `labs/NN/src` is migrated part by part (`migrate-lab.ts`). Other files: what only one side changed is taken from that side; what both
  * changed is merged line by line; where that fails the new version's file counts, and the learner's is kept beside it as `name.mine`.
  */
-import { carryLab } from '#course/carry/carry-lab.ts'
-import { type Exports, withAddedFiles, withFormerFiles } from '#course/carry/homes.ts'
+
+import { type Exports, withAddedFiles, withFormerFiles } from '#course/migrate/homes.ts'
+import { migrateLab } from '#course/migrate/migrate-lab.ts'
 import type { Entry, Tree } from './repository.ts'
 import { listRewrittenLines } from './rewritten-lines.ts'
 
@@ -27,7 +28,7 @@ export interface Contents {
 export interface MergedVersions {
   readonly tree: Tree
   /** Files in `src` that hold something of the learner's. */
-  readonly carried: readonly string[]
+  readonly migrated: readonly string[]
   /** The lines of the learner's that have changed, below the path of each file. */
   readonly rewritten: readonly string[]
   /** What a learner should look at, one line each. */
@@ -45,7 +46,7 @@ const REGULAR = '100644'
 export function mergeVersions({ base, mine, target, exports }: Versions, contents: Contents): MergedVersions {
   const tree = new Map<string, Entry>()
   const texts = new Map<string, string>()
-  const carried: string[] = []
+  const migrated: string[] = []
   const rewritten: string[] = []
   const notes: string[] = []
   const added = [...mine.keys()].filter((path) => !base.has(path) && !target.has(path))
@@ -77,7 +78,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     notes.push(`${path} ${why}: ${KEPT_AS} ${name}`)
   }
 
-  const carry = (lab: string) => {
+  const migrate = (lab: string) => {
     const folder = `labs/${lab}/src/`
     const entriesIn = (each: Tree) => [...each].filter(([path]) => path.startsWith(folder) && SOURCE.test(path))
     const known = contents.readTexts([mine, base, target].flatMap(entriesIn).map(([, { id }]) => id))
@@ -86,7 +87,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     const stubs = filesOf(target)
     const own = filesOf(mine)
     const released = filesOf(base)
-    const work = carryLab({ lab, mine: own, released, stubs, exports: importable })
+    const work = migrateLab({ lab, mine: own, released, stubs, exports: importable })
 
     for (const [path, text] of work.files) {
       const lines = listRewrittenLines({
@@ -99,7 +100,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
       if (text === stubs.get(path)) tree.set(folder + path, target.get(folder + path)!)
       else {
         texts.set(folder + path, text)
-        carried.push(folder + path)
+        migrated.push(folder + path)
       }
     }
     for (const { path, text } of work.notes) notes.push(`${folder}${path} ${text}`)
@@ -113,12 +114,12 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
   const paths = [...new Set([...base.keys(), ...mine.keys(), ...target.keys()])]
   const labs = new Set(paths.flatMap((path) => SOURCE.exec(path)?.[1] ?? []))
   for (const path of paths) if (!SOURCE.test(path)) mergeFile(path)
-  for (const lab of [...labs].sort()) carry(lab)
+  for (const lab of [...labs].sort()) migrate(lab)
   const ids = contents.writeTexts([...texts.values()])
   for (const [index, path] of [...texts.keys()].entries()) {
     tree.set(path, { mode: tree.get(path)?.mode ?? REGULAR, id: ids[index]! })
   }
-  return { tree, carried, rewritten, notes }
+  return { tree, migrated, rewritten, notes }
 }
 
 function isSame(one: Entry | undefined, other: Entry | undefined): boolean {

@@ -10,8 +10,8 @@ import { buffer } from 'node:stream/consumers'
 import { openPromise } from 'yauzl'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { copyWithoutLitter } from '#kit/system/copy.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 /** Editions of every version have this file. */
 const PROGRAM = 'kit/workshop/update/take-edition.ts'
@@ -44,7 +44,7 @@ function copyUnpacked(): void {
   if (!existsSync(join(edition, PROGRAM))) return
   if (realpathSync(edition) === realpathSync(folder)) throw new Error('this is your own folder. Name the new one.')
   for (const name of listFolder(edition).filter((each) => !NOT_OF_EDITION.includes(each))) {
-    copyWithoutLitter(join(edition, name), join(place, name))
+    copyWithoutJunk(join(edition, name), join(place, name))
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Takes a new version and carries the learner's work into it.
+ * Takes a new version and migrates the learner's work into it.
  *
  * First everything is computed, from git and from the present files. Then the files change, the branch moves, and the index follows.
  * Committed work stays committed, under a merge commit. Uncommitted work stays uncommitted.
@@ -8,8 +8,8 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { readExports } from '#course/carry/homes.ts'
-import { DOWNLOADS } from '#course/carry/releases.ts'
+import { readExports } from '#course/migrate/homes.ts'
+import { DOWNLOADS } from '#course/migrate/releases.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { keepCopy } from './keep-copy.ts'
@@ -102,14 +102,14 @@ function commitMerge(repository: Repository, { tree }: MergedVersions, head: str
 }
 
 function report(
-  { carried, rewritten, notes }: MergedVersions,
+  { migrated, rewritten, notes }: MergedVersions,
   copy: string | undefined,
   say: (line: string) => void,
 ): void {
   if (copy) say(`A copy of your files as they were is in ${copy}/`)
-  if (carried.length > 0)
-    say(`Carried your work into the new version: ${counted(carried.length, 'file')} in labs/*/src.`)
-  if (carried.length > 0)
+  if (migrated.length > 0)
+    say(`Carried your work into the new version: ${counted(migrated.length, 'file')} in labs/*/src.`)
+  if (migrated.length > 0)
     say('Right code still passes. A mistake that older tests did not notice can now fail its step.')
   if (rewritten.length > 0) say(['The update has changed these lines of yours:', ...rewritten].join('\n  '))
   if (notes.length > 0) say(['Please check these files:', ...notes.map((note) => `  ${note}`)].join('\n'))

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { applyEdit, type Edit } from '#loading/find-and-replace.ts'
 import type { Lab, Step } from './catalog.ts'

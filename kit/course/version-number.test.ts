@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
-import { COMMIT_OF_VERSION, RELEASES } from './carry/releases.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
+import { COMMIT_OF_VERSION, RELEASES } from './migrate/releases.ts'
 import { versionNumber } from './version-number.ts'
 
 it('the version in package.json is higher than that of every recorded release', () => {

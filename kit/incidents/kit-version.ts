@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { LAB_OF } from '#loading/component-sources.ts'
 
 /** An edition has its solutions packed. So this file of it has the version of the kit that it was made from. */

@@ -7,7 +7,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { renameSync } from '#kit/system/files.mjs'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import type { HandIn } from './hand-in.ts'
 
 const FILE_NAME = /^incident-(.+?)(-seed-\d+(-\d+)?)?\.json$/

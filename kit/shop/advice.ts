@@ -17,11 +17,11 @@ const INVISIBLE_NAMES: Readonly<Record<string, string>> = {
 type Slip = readonly [RegExp, string]
 
 /** kubectl may accept these, and do something else than was meant. */
-const SILENT_SLIPS: readonly Slip[] = [
+const SILENT_MISTAKES: readonly Slip[] = [
   [/\0/, "is UTF-16, which PowerShell's >> appends. Delete the file's end from there, and write it in your editor."],
   [/[:-] [“”„‘’]/, 'has curly quotes, which YAML takes as a part of the value. Remove them, or use straight ones.'],
 ]
-const SYNTAX_SLIPS: readonly Slip[] = [
+const SYNTAX_MISTAKES: readonly Slip[] = [
   [/^ *```/, 'belongs to the page from which the text was copied. Remove all lines with ```.'],
   [/^ +--- *$/, 'has spaces before ---. It must begin in the first column, and so must apiVersion and kind.'],
   [/^ *(?:- )?[A-Za-z]+:\S/, 'needs a space after its colon.'],
@@ -36,15 +36,15 @@ export function adviceFor(errors: string, manifest: string): string | undefined 
   const lines = manifest.split(/\r?\n/).map((line) => line.replace(/^\uFEFF/, '').replace(/(^| )#.*/, ''))
   const isRefused = /unknown field|error parsing|error validating|cannot unmarshal|is invalid/.test(errors)
   return (
-    findSlip(lines, SILENT_SLIPS) ??
+    findMistake(lines, SILENT_MISTAKES) ??
     findInvisible(lines) ??
     findSecondKind(lines) ??
-    (isRefused ? findSlip(lines, SYNTAX_SLIPS) : undefined) ??
+    (isRefused ? findMistake(lines, SYNTAX_MISTAKES) : undefined) ??
     explainError(errors)
   )
 }
 
-function findSlip(lines: readonly string[], slips: readonly Slip[]): string | undefined {
+function findMistake(lines: readonly string[], slips: readonly Slip[]): string | undefined {
   for (const [pattern, words] of slips) {
     const at = lines.findIndex((line) => pattern.test(line))
     if (at >= 0) return `Line ${at + 1} ${words}`

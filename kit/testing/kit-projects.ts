@@ -7,7 +7,7 @@
 import { availableParallelism } from 'node:os'
 import { defaultExclude, type TestProjectInlineConfiguration, type ViteUserConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { LITTER } from '#kit/system/litter.ts'
+import { JUNK_FILES } from '#kit/system/junk-files.ts'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 import { FILES_LEFT_OUT } from './samples.ts'
@@ -55,7 +55,7 @@ export function withKitTests(
     test: {
       exclude: [
         ...defaultExclude,
-        ...LITTER.map((name) => `**/${name}`),
+        ...JUNK_FILES.map((name) => `**/${name}`),
         ...(process.env.TEST_SAMPLES_LOG ? FILES_LEFT_OUT : []),
         ...ownLabs.map(({ name }) => `labs/${name}/tests/**`),
       ],

@@ -114,7 +114,7 @@ labTest.only = (title: string, texts: TestTexts, run: TestBody): void => addTest
 labTest.skip = (title: string, texts: TestTexts, run: TestBody): void => addTest(title, texts, run, 'skip')
 
 function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' | 'skip'): void {
-  const skip = mode === 'skip' || (texts.watchesGivenCode === true && process.env.JUDGED_APART === '1')
+  const skip = mode === 'skip' || (texts.watchesGivenCode === true && process.env.JUDGED_OVER_RPC === '1')
   // An editor's test button finds a test by the title that stands in the file.
   it(title, {
     skip,

@@ -11,7 +11,7 @@ import { schemaNamed, schemaNameOf, shortNameOf } from '#apiserver/given/schemas
 import { fieldsWithoutEffect, WITHOUT_EFFECT } from '#apiserver/given/validation/without-effect.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { kindRows } from './testing/all-kinds.ts'
 import { type InMemoryHandler, startHandler } from './testing/handler-in-memory.ts'
 

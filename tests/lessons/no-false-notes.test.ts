@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readDiagnostics } from '#course/diagnostics/read-diagnostics.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { readSlips } from '#course/slips/read-slips.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { playAndRead } from './play-and-read.ts'
@@ -16,10 +16,10 @@ describe.each(readChapters(root))('the chapter $id', (chapter) => {
   const designs = listFiles(DESIGNS).filter((path) => path.endsWith(`other-${chapter.id}.ts`))
   const textOf = (design: string) => readFileSync(join(DESIGNS, design), 'utf8')
 
-  it('has no slip and no type error that a failed run would show', () => {
+  it('has no mistake and no type error that a failed run would show', () => {
     expect(designs).not.toEqual([])
     for (const text of [...checkpoints, ...designs.map(textOf)]) {
-      expect(readSlips(root, { file: chapter.file, text }, true)).toEqual([])
+      expect(readDiagnostics(root, { file: chapter.file, text }, true)).toEqual([])
     }
   })
 

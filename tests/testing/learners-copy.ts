@@ -1,4 +1,4 @@
-/** A copy of the kit as a new learner may have it: its path has a space and an accent, and every folder has litter. */
+/** A copy of the kit as a new learner may have it: its path has a space and an accent, and every folder has junk. */
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { extname, join, relative } from 'node:path'
 import { RECORD_FILE } from '#course/lessons/record.ts'
@@ -25,14 +25,14 @@ export function createLearnersCopy(): string {
   }
   rmSync(join(root, RECORD_FILE), { force: true })
   writeFiles(join(root, 'labs/03-scheduler/src'), generateStubTree(root, '03-scheduler').files)
-  leaveLitter(root)
+  leaveJunkFiles(root)
   return root
 }
 
 /** In this folder and all below it: Finder's file, and a `._NAME` for one file of each type. */
-export function leaveLitter(folder: string): void {
+export function leaveJunkFiles(folder: string): void {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => name !== 'node_modules')
   const byType = new Map(entries.map(({ name }) => [extname(name), `._${name}`]))
   for (const name of ['.DS_Store', ...byType.values()]) writeFileSync(join(folder, name), NOT_TEXT)
-  for (const entry of entries) if (entry.isDirectory()) leaveLitter(join(folder, entry.name))
+  for (const entry of entries) if (entry.isDirectory()) leaveJunkFiles(join(folder, entry.name))
 }

@@ -6,7 +6,7 @@
  */
 import type Dockerode from 'dockerode'
 import { DEMO_IMAGE } from '#cluster/images/recipes.ts'
-import { PROGRAM } from '../apart/program-name.ts'
+import { PROGRAM } from '../rpc/program-name.ts'
 import { activityOf } from './activity.ts'
 import { LastOutput } from './output.ts'
 import { LIMITS, MEMORY_FLAG, type Sandbox, type SandboxEnd, type SandboxPlace } from './sandbox.ts'

@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { killGroup, OWN_GROUP } from '#kit/system/processes.ts'
-import { PROGRAM } from '../apart/program-name.ts'
+import { PROGRAM } from '../rpc/program-name.ts'
 import { activityOf } from './activity.ts'
 import { listenTo } from './output.ts'
 import { MEMORY_FLAG, type Sandbox, type SandboxPlace } from './sandbox.ts'

@@ -2,7 +2,7 @@
 import { closeSync, constants, openSync, rmSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
-import { makePipes, TO_JUDGE } from '../apart/pipe.ts'
+import { makePipes, TO_JUDGE } from '../rpc/pipe.ts'
 import { NoSandbox, type Sandbox, type SandboxPlace } from './sandbox.ts'
 
 /** Rejects with what the program printed when it ended without an answer, or with one that is too long. */

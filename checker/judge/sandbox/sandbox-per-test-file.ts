@@ -4,7 +4,7 @@
  */
 import { BroadcastChannel } from 'node:worker_threads'
 import type { Ending } from '#course/runner/outcomes/outcome.ts'
-import { REQUESTS, type SandboxRequest } from '../apart/requests.ts'
+import { REQUESTS, type SandboxRequest } from '../rpc/requests.ts'
 import type { Sandbox, SandboxPlace } from './sandbox.ts'
 import { WatchedSandbox } from './watched-sandbox.ts'
 

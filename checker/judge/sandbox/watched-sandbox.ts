@@ -6,8 +6,8 @@
  * that here. The two share a few flags (`CALL`), which say whether a call is going on.
  */
 import type { Ending } from '#course/runner/outcomes/outcome.ts'
-import { wakeJudge } from '../apart/pipe.ts'
-import { CALL, type SandboxRequest } from '../apart/requests.ts'
+import { wakeJudge } from '../rpc/pipe.ts'
+import { CALL, type SandboxRequest } from '../rpc/requests.ts'
 import type { Sandbox, SandboxEnd } from './sandbox.ts'
 
 const CHECK_EVERY_MS = 100

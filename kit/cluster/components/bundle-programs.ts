@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'

@@ -16,7 +16,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import {
   type ClusterDirectory,
   checkAccess,

@@ -11,7 +11,7 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import type Dockerode from 'dockerode'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
 import { runWithLimits } from './engine-limits.ts'
 import { findProgram } from './host-program.ts'

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { InitialMember } from '#etcd/given/server/cluster.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { type ClusterDirectory, readJsonFile, setAside, writeJsonFile } from '../data/cluster-directory.ts'
 import { hasSmallData } from '../small/small-cluster.ts'
 import type { ClusterNetwork } from './network.ts'

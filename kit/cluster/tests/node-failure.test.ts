@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 it('the docs and guides let a node fail by stopping it, and never by pausing it', () => {
   const namesIn = (folder: string) => listFolder(join(repositoryRoot, folder))

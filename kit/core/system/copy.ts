@@ -1,9 +1,9 @@
 /** Copies folders in the same way on every system. */
 import { cpSync } from 'node:fs'
 import { basename } from 'node:path'
-import { isLitter } from './litter.ts'
+import { isJunk } from './junk-files.ts'
 
 /** Copies a file or a whole folder. Without a filter, Node 22 on Windows would crash at an accent in the path. */
-export function copyWithoutLitter(from: string, to: string): void {
-  cpSync(from, to, { recursive: true, filter: (path) => !isLitter(basename(path)) })
+export function copyWithoutJunk(from: string, to: string): void {
+  cpSync(from, to, { recursive: true, filter: (path) => !isJunk(basename(path)) })
 }

@@ -3,10 +3,10 @@
  * its own, so that both can end code that never comes back.
  */
 
-import { captureConsole } from '../slips/capture-console.ts'
-import { instrument } from '../slips/instrument.ts'
-import { Probe } from '../slips/probe.ts'
-import { findSyntaxError } from '../slips/syntax-error.ts'
+import { captureConsole } from '../diagnostics/capture-console.ts'
+import { instrument } from '../diagnostics/instrument.ts'
+import { Probe } from '../diagnostics/probe.ts'
+import { findSyntaxError } from '../diagnostics/syntax-error.ts'
 import type { Lesson } from './lesson.ts'
 import { type ChapterProgram, type Component, playLesson } from './play-lesson.ts'
 import type { RunResult } from './played.ts'

@@ -1,11 +1,11 @@
 /** What comes of playing a lesson with a text, and the rules for the Worker or process in which that happens. */
-import type { Remark } from '../slips/remark.ts'
+import type { Remark } from '../diagnostics/remark.ts'
 import type { Chapter, Lesson } from './lesson.ts'
 import { type ChapterCode, codeOf, fileOf } from './lesson-code.ts'
 import type { LessonRun } from './play-lesson.ts'
 
 export type RunResult =
-  /** The notes are about slips that the run has shown. They fail nothing. */
+  /** The notes are about mistakes that the run has shown. They fail nothing. */
   | { readonly run: LessonRun; readonly notes: readonly Remark[] }
   /** The code could not be run. */
   | { readonly problem: string; readonly lines: readonly number[] }
@@ -16,7 +16,7 @@ export interface Source {
   readonly text: string
   /** The code that the learner was given. Lines of the text that are in it are never marked. */
   readonly given: string
-  /** The text is what the lesson begins with. It has no slip of the learner's. */
+  /** The text is what the lesson begins with. It has no mistake of the learner's. */
   readonly isUntouched?: boolean
 }
 

@@ -1,8 +1,8 @@
 /** Reads a chapter's checkpoints, and finds out which given code each lesson needs in the learner's file. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { mentions } from '../carry/merge-parts.ts'
-import { readParts } from '../carry/parts.ts'
+import { mentions } from '../migrate/merge-parts.ts'
+import { readParts } from '../migrate/parts.ts'
 import { bindingsOf, printImports } from '../stubs/import-text.ts'
 import { changedPassages } from './changed-lines.ts'
 import { readCheckpoints, readVersions } from './checkpoints.ts'

@@ -1,6 +1,6 @@
 /** The verdict about a run, in words. The page and the terminal only differ in how they show it. */
 
-import type { Remark } from '../slips/remark.ts'
+import type { Remark } from '../diagnostics/remark.ts'
 import { type Chapter, describePass, failsAsTold, type Lesson, placeOf } from './lesson.ts'
 import type { Played, Source } from './played.ts'
 
@@ -77,7 +77,7 @@ export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Lesso
   }
 }
 
-/** A slip, which fails nothing by itself. */
+/** A mistake, which fails nothing by itself. */
 export function noteOf(source: Source, note: Remark): Paragraph {
   return { lead: { text: 'Note.', tone: 'open' }, ...paragraphOf(source, note) }
 }

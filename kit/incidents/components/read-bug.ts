@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { splitAtCode } from '#loading/find-and-replace.ts'
 import { type Bug, CODE_FOLDERS } from './bug.ts'

@@ -26,7 +26,7 @@ const withEnv = (...variables: string[]): Edit => [ENV_FROM, inContainer(`env: [
 const withReplicas = (count: number, line = ''): Edit => ['replicas: 3', `replicas: ${count}\n  ${line}`]
 const inPod = (line: string): Edit => ['      containers:', `      ${line}\n      containers:`]
 const inService = (line: string): Edit => ['type: LoadBalancer', `type: LoadBalancer\n  ${line}`]
-const APART = inPod(
+const RPC_FOLDER = inPod(
   'affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ' +
     '[{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: shop } } }] } }',
 )
@@ -88,7 +88,7 @@ export const mondayAttempts: Record<string, Entry> = {
     withReplicas(2),
   ),
   'keep the pods apart, and replace them in place': right(
-    APART,
+    RPC_FOLDER,
     withReplicas(3, 'strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }'),
   ),
   'name the default registry': right(['image: ', `image: ${DEFAULT_REGISTRY}/`]),
@@ -180,7 +180,7 @@ export const mondayAttempts: Record<string, Entry> = {
   ]),
   'recreate all pods': wrong(/In a release.*refused/, withReplicas(3, 'strategy: { type: Recreate }')),
   'give a pod no time to stop': wrong(/no time to finish its requests/, inPod('terminationGracePeriodSeconds: 0')),
-  'leave no room for a release': wrong(/release does not finish.*anti-affinity/, APART),
+  'leave no room for a release': wrong(/release does not finish.*anti-affinity/, RPC_FOLDER),
   'run one pod': wrong(/In the drain.*1 of the shop's 1 pods/, withReplicas(1)),
   'pin the pods to one node': wrong(
     /drain of node-1 does not finish.*3 of the shop's 3 pods.*node affinity\/selector/,

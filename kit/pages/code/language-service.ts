@@ -7,8 +7,8 @@
  * no solution is ever seen here.
  */
 import { ts } from '@ts-morph/common'
-import { findSlips } from '#course/slips/find-slips.ts'
-import type { Remark } from '#course/slips/remark.ts'
+import { findDiagnostics } from '#course/diagnostics/find-diagnostics.ts'
+import type { Remark } from '#course/diagnostics/remark.ts'
 import type { ImportPatterns } from '#loading/resolve-import.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import { LIB_FOLDER, lineAt, type SourcePlace } from '../course-data/source-address.ts'
@@ -113,9 +113,9 @@ function createLanguageService(sources: ReadonlyMap<string, string>, roots: read
         fixes: index < MAX_PROBLEMS_WITH_FIXES && UNKNOWN_NAME_CODES.includes(each.code) ? fixesOf(name, each) : [],
       }))
     },
-    slips(path: string, hasFailed: boolean): Remark[] {
+    diagnostics(path: string, hasFailed: boolean): Remark[] {
       const name = include(path)
-      return findSlips(service.getProgram()!, name, hasFailed)
+      return findDiagnostics(service.getProgram()!, name, hasFailed)
     },
     completions(path: string, offset: number): ts.CompletionEntry[] {
       return service.getCompletionsAtPosition(include(path), offset, PREFERENCES)?.entries ?? []

@@ -2,8 +2,8 @@
  * Runs the code of a guide's `npx tsx -e "…"` in a page's Worker. As in a terminal, its imports lead to the solutions.
  */
 
-import { captureConsole } from '#course/slips/capture-console.ts'
-import { formatValues } from '#course/slips/format-values.ts'
+import { captureConsole } from '#course/diagnostics/capture-console.ts'
+import { formatValues } from '#course/diagnostics/format-values.ts'
 import { compileModule } from '#loading/compile-module.ts'
 import type { Host } from '../linker/program.ts'
 

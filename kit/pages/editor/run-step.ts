@@ -6,6 +6,7 @@
  */
 
 import { type Lab, quickTests, type Step } from '#course/catalog.ts'
+import { withWatchedLoops } from '#course/diagnostics/watch-loops.ts'
 import type { Figure } from '#course/runner/demos/figure.ts'
 import { explainSyntax } from '#course/runner/outcomes/explain-syntax.ts'
 import {
@@ -25,7 +26,6 @@ import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts
 import { type Block, failureBlocks, findingRows, passingBlocks } from '#course/runner/reports/failure-report.ts'
 import { summary } from '#course/runner/reports/lab-report.ts'
 import { type RunTests, reachVerdicts } from '#course/runner/verdict/verdict.ts'
-import { withWatchedLoops } from '#course/slips/watch-loops.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { withCallRecords } from '#loading/call-records.ts'

@@ -1,7 +1,7 @@
 /** Spans from the files that the components of a cluster have written (`kit/core/tracing/tracer.ts`). */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { traceOf } from '#kit/tracing/tracer.ts'
 
 export interface TraceSpan {

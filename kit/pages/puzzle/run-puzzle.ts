@@ -1,7 +1,7 @@
 /** The program of a puzzle's Worker. It loads the demo while the reader is still typing, and then waits for the text. */
 
-import { captureConsole } from '#course/slips/capture-console.ts'
-import { formatValues } from '#course/slips/format-values.ts'
+import { captureConsole } from '#course/diagnostics/capture-console.ts'
+import { formatValues } from '#course/diagnostics/format-values.ts'
 import type { Host } from '../linker/program.ts'
 import { playPuzzle } from './play-puzzle.ts'
 import type { Puzzle, Round } from './puzzle.ts'

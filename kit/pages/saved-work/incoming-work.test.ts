@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { lessonRecordOf } from '#course/lessons/record.ts'
-import { run as carry } from './carry-work.ts'
 import { mergeWork } from './incoming-work.ts'
+import { run as migrate } from './migrate-work.ts'
 
 const STEP_FILE = 'labs/03-scheduler/src/pair.ts'
 const CHAPTER_FILE = 'labs/03-scheduler/src/small-scheduler.ts'
@@ -11,7 +11,7 @@ const pair = (one?: string, two?: string) => `${part('one', one)}\n${part('two',
 const around = {
   stubs: { [STEP_FILE]: pair(), [CHAPTER_FILE]: part('run') },
   chapters: [{ file: CHAPTER_FILE, startFile: '// start\n', lessonIds: ['a-1', 'a-2'] }],
-  carry,
+  migrate,
 }
 
 /** The text that the file has afterwards. Each side is a text, and the lesson that is passed there. */

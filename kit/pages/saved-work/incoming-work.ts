@@ -3,12 +3,12 @@
  *
  * The incoming file wins, unless that would throw the learner back: a stub never replaces work, neither as a whole file
  * nor as a single function, and a chapter's file does not replace one that has passed more lessons. Files from an
- * older version are first carried into today's stubs, as `npm run update` would carry them.
+ * older version are first migrated into today's stubs, as `npm run update` would migrate them.
  */
 import type { LessonRecords } from '#course/lessons/record.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { SavedFile, Texts } from '../course-data/lab-data.ts'
-import type { CarriedWork, WorkToCarry } from './carry-work.ts'
+import type { MigratedWork, WorkToMigrate } from './migrate-work.ts'
 
 export interface Work {
   readonly texts: Texts
@@ -27,10 +27,10 @@ export interface Surroundings {
   readonly stubs: Texts
   /** The stubs that the incoming files began with, as far as they are known. */
   readonly beginnings?: Texts
-  readonly exports?: WorkToCarry['exports']
+  readonly exports?: WorkToMigrate['exports']
   readonly chapters: readonly ChapterFile[]
   /** Merges function by function. It needs a parser, so a page runs it in a Worker. */
-  carry(work: WorkToCarry): Promise<CarriedWork>
+  migrate(work: WorkToMigrate): Promise<MigratedWork>
 }
 
 export interface MergedWork {
@@ -45,12 +45,12 @@ export interface MergedWork {
 export async function mergeWork(own: Work, incoming: Work, around: Surroundings): Promise<MergedWork> {
   const taken: Record<string, string> = {}
   const refused: string[] = []
-  const carried = await carryOlderFiles(incoming.texts, around)
-  const notes = [...carried.notes]
-  for (const [path, text] of Object.entries({ ...incoming.texts, ...carried.texts })) {
+  const migrated = await migrateOlderFiles(incoming.texts, around)
+  const notes = [...migrated.notes]
+  for (const [path, text] of Object.entries({ ...incoming.texts, ...migrated.texts })) {
     const mine = own.texts[path]
     const stub = around.stubs[path]
-    const isGivenNow = stub === undefined && around.beginnings?.[path] !== undefined && !(path in carried.texts)
+    const isGivenNow = stub === undefined && around.beginnings?.[path] !== undefined && !(path in migrated.texts)
     if (isGivenNow) {
       if (text !== around.beginnings?.[path]) notes.push(`${path} is not taken, because the kit now provides it.`)
       continue
@@ -82,7 +82,7 @@ export function guessBeginning(text: string, stub: string): string {
   return hasAllParts && hasNoOthers ? stub : ''
 }
 
-async function carryOlderFiles(texts: Texts, around: Surroundings): Promise<CarriedWork> {
+async function migrateOlderFiles(texts: Texts, around: Surroundings): Promise<MigratedWork> {
   const { stubs, beginnings = {}, exports = [], chapters } = around
   const files: Record<string, SavedFile> = {}
   for (const [path, text] of Object.entries(texts)) {
@@ -94,7 +94,7 @@ async function carryOlderFiles(texts: Texts, around: Surroundings): Promise<Carr
     files[path] = { text, stub: known === stub ? guessBeginning(text, stub) : known }
   }
   const isCurrent = Object.entries(files).every(([path, { stub }]) => stub === (stubs[path] ?? ''))
-  return isCurrent ? { texts: {}, notes: [] } : around.carry({ files, stubs, exports })
+  return isCurrent ? { texts: {}, notes: [] } : around.migrate({ files, stubs, exports })
 }
 
 function whyOwnStays(mine: string, text: string, stub?: string, chapter?: ChapterFile): string | undefined {
@@ -123,7 +123,7 @@ async function withOwnParts(
   // To the merge, the learner's own version is a newer stub, which has these parts written.
   const work = { files: { [path]: { text, stub } }, stubs: { [path]: mine }, exports: [] }
   // It throws if that version has a syntax error.
-  const merged = (await around.carry(work).catch(() => undefined))?.texts[path]
+  const merged = (await around.migrate(work).catch(() => undefined))?.texts[path]
   if (merged === undefined) return losesNoPart ? text : undefined
   return lostParts(mine, merged).length === 0 ? merged : undefined
 }

@@ -8,9 +8,9 @@ import { gzipSync } from 'node:zlib'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import type { Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
-import { carryLab } from '#course/carry/carry-lab.ts'
-import { readExports } from '#course/carry/homes.ts'
-import { readReleasedStubs } from '#course/carry/released-stubs.ts'
+import { readExports } from '#course/migrate/homes.ts'
+import { migrateLab } from '#course/migrate/migrate-lab.ts'
+import { readReleasedStubs } from '#course/migrate/released-stubs.ts'
 import { hashOfCode, parseNotes } from '#course/passes/pass-note.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -99,13 +99,13 @@ describeWith(['chromium'], 'work in a page', () => {
     expect(await stored('labs/03-scheduler/src/tolerations.ts')).toContain('// Größe: a first attempt ✔')
   })
 
-  it('is carried into new stubs exactly as by npm run update, and kept as it was', async () => {
+  it('is migrated into new stubs exactly as by npm run update, and kept as it was', async () => {
     const lab = '03-scheduler'
     const stubs = generateStubTree(repositoryRoot, lab).files
     const old = [...readReleasedStubs(lab, '7e68a58')].filter(([name, text]) => (stubs.get(name) ?? text) !== text)
     const released = new Map([...stubs, ...old])
     const written = old.map(([name, text]) => [name, `${text}\nexport const mine = 1\n`] as const)
-    const { files: expected } = carryLab({
+    const { files: expected } = migrateLab({
       lab,
       mine: new Map([...stubs, ...written]),
       released,

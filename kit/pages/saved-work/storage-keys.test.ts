@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { KEYS_OF_BROWSER, KEYS_OF_TAB } from './storage-keys.ts'
 
 const pages = join(import.meta.dirname, '..')

@@ -3,8 +3,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readExports } from '#course/carry/homes.ts'
 import { courseSteps, type Lab, type Step } from '#course/catalog.ts'
+import { readExports } from '#course/migrate/homes.ts'
 import { type DemoScript, type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
@@ -37,7 +37,7 @@ const RUNNER = [
 const LANGUAGE_SERVICE = ['kit/pages/code/language-service.ts', GLOBALS]
 const TAINTED_NODE = 'kit/pages/cluster/tainted-node.yaml'
 const STEP_SCENARIO = ['kit/pages/editor/step-scenario.ts', 'kit/course/runner/demos/script-demo.ts']
-const CARRY_WORK = ['kit/pages/saved-work/carry-work.ts', GLOBALS]
+const MIGRATE_WORK = ['kit/pages/saved-work/migrate-work.ts', GLOBALS]
 /** These tests need sockets or containers. */
 const NEEDS_TERMINAL = /\.(wire|docker)\.test\.ts$/
 
@@ -53,7 +53,7 @@ export async function editorFiles(
     ['run-step.js', packChunk('run-step', runner)],
     ['cluster.js', packChunk('cluster', cluster)],
     ['step-scenario.js', packChunk('step-scenario', without(cluster, await collector.modulesOf(STEP_SCENARIO)))],
-    ['carry-work.js', packChunk('carry-work', await collector.modulesOf(CARRY_WORK))],
+    ['migrate-work.js', packChunk('migrate-work', await collector.modulesOf(MIGRATE_WORK))],
     ['language-service.js', packChunk('language-service', await collector.modulesOf(LANGUAGE_SERVICE))],
     ...sourceChunks(sources),
     ['exports.js', packedScript('exports', JSON.stringify([...readExports(root)]))],

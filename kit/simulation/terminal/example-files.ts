@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 /** The book's chapters use these to look at cgroups, mounts and routes, which simulated pods do not have. */
 const FOR_REAL_CONTAINERS = 'kit/examples/book/'

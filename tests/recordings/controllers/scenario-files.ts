@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { CORE_SCHEMA, dump, load } from 'js-yaml'
 import type { ControllerManagerOptions } from '#controllers/given/controller-manager.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 interface RecordedScenario {
   readonly name: string

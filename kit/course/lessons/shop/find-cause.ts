@@ -9,7 +9,7 @@ import { Connection } from '../connection.ts'
 import type { StartShop } from './shop-lesson.ts'
 import { nameFiles, type Obstacle } from './shop-words.ts'
 
-export async function rehearseApart(start: StartShop, shop: ShopToPlay): Promise<Rehearsal> {
+export async function rehearseInIsolation(start: StartShop, shop: ShopToPlay): Promise<Rehearsal> {
   const connection = new Connection(start)
   try {
     return await connection.ask<Rehearsal>({ do: 'rehearse', ...shop })
@@ -23,7 +23,7 @@ export async function rehearseApart(start: StartShop, shop: ShopToPlay): Promise
 /** Undefined if our answer works with these files, or if it fails without them, too. */
 export async function findCause(start: StartShop, shop: ShopToPlay): Promise<Obstacle | undefined> {
   const failureWith = async (files: readonly ComponentFile[]) =>
-    (await rehearseApart(start, { ...shop, files })).failure
+    (await rehearseInIsolation(start, { ...shop, files })).failure
   const failure = shop.files.length > 0 ? await failureWith(shop.files) : undefined
   if (failure === undefined || (await failureWith([])) !== undefined) return undefined
   // The newest file is the likeliest.

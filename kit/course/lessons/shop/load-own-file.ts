@@ -1,7 +1,7 @@
 /** Turns the text of a learner's file into a component that can run in the shop's cluster. */
 import type { OwnFile } from '#shop/own-files.ts'
 import type { ComponentFile } from '#shop/serve-shop.ts'
-import { findSyntaxError } from '../../slips/syntax-error.ts'
+import { findSyntaxError } from '../../diagnostics/syntax-error.ts'
 import type { Loader } from '../play-text.ts'
 
 export async function loadOwnFile({ component, text }: ComponentFile, { load, linesIn }: Loader): Promise<OwnFile> {

@@ -1,7 +1,7 @@
 /** Reads the texts of the shop lessons. `kit/shop/README.md` describes the format. */
 
 import { basename, join } from 'node:path'
-import { listFolder } from '#kit/system/litter.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 import { type Fields, readPage, refuseUnknown, text, texts } from '../read-page.ts'
 import type { ShopLesson } from './shop-lesson.ts'
 

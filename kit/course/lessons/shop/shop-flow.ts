@@ -8,7 +8,7 @@ import type { ShopView } from '#shop/view.ts'
 import type { Workplace } from '../lesson-file.ts'
 import { withWorkTime } from '../progress.ts'
 import { type LessonRecord, lessonRecordOf } from '../record.ts'
-import { rehearseApart } from './find-cause.ts'
+import { rehearseInIsolation } from './find-cause.ts'
 import { RunningShop, type ShopScreen } from './running-shop.ts'
 import type { StartShop } from './shop-lesson.ts'
 import { nameFiles } from './shop-words.ts'
@@ -69,7 +69,7 @@ export class ShopFlow {
 
   /** The visits of our answer with earlier code. Their times count from the fault. */
   async playBefore(file: ComponentFile): Promise<readonly Sample[]> {
-    const { visits } = await rehearseApart(this.#place.start, { ...this.#lesson, files: [file] })
+    const { visits } = await rehearseInIsolation(this.#place.start, { ...this.#lesson, files: [file] })
     return visits
   }
 

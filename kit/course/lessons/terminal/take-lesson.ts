@@ -16,6 +16,7 @@ import { readChapterCode } from '../read-chapter-code.ts'
 import { PAUSE_SECONDS } from '../record.ts'
 import { changeRecord } from '../record-file.ts'
 import { ask } from './ask.ts'
+import { printNotes, writeForHelper } from './diagnostic-notes.ts'
 import { folderWorkplace } from './folder-workplace.ts'
 import type { Input, Inputs } from './inputs.ts'
 import {
@@ -28,8 +29,7 @@ import {
   printRun,
   printText,
 } from './lesson-screen.ts'
-import type { LessonPlayer } from './play-apart.ts'
-import { printNotes, writeForHelper } from './slip-notes.ts'
+import type { LessonPlayer } from './play-in-subprocess.ts'
 
 export interface Terminal {
   readonly root: string

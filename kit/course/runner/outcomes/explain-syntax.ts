@@ -1,5 +1,5 @@
 /** A parser's message has a picture that does not survive wrapping, and often points below the mistake. */
-import { findSyntaxError } from '../../slips/syntax-error.ts'
+import { findSyntaxError } from '../../diagnostics/syntax-error.ts'
 import type { TestFailure } from './outcome.ts'
 
 /**

@@ -7,7 +7,7 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { LOOP_LIMIT_MS, type LoopPlace } from '../../slips/loop-limit.ts'
+import { LOOP_LIMIT_MS, type LoopPlace } from '../../diagnostics/loop-limit.ts'
 import type { Figure } from '../demos/figure.ts'
 
 export interface SourceLine {

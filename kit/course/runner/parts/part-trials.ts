@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, quickTests, type Step } from '../../catalog.ts'
-import { withWatchedLoops } from '../../slips/watch-loops.ts'
+import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import type { Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'

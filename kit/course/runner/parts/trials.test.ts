@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import type { Lab, Step } from '../../catalog.ts'
-import { limitLoops } from '../../slips/loop-limit.ts'
-import { withWatchedLoops } from '../../slips/watch-loops.ts'
+import { limitLoops } from '../../diagnostics/loop-limit.ts'
+import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import { faultOf, judgeStep, loopFailure, stuckMessage, type TestOutcome } from '../outcomes/outcome.ts'
 import { findByTrials, type TrialPlace } from './trials.ts'
 

@@ -1,5 +1,5 @@
 /** Prepares the code for the trials of `examine-parts.ts`, and reads their results. A terminal or a page runs them. */
-import { withOurLoopsLimited } from '../../slips/watch-loops.ts'
+import { withOurLoopsLimited } from '../../diagnostics/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import {
   blamedParts,
@@ -63,9 +63,9 @@ export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Pro
     return ran
   }
   const place = { ...given, run }
-  const slip = findMissingPart(outcome, place) ?? (await findLeakingState(outcome, place))
-  const found = await findRightAndWrong(outcome, slip ?? (await findFault(outcome, place)), place)
-  const findings = found && !slip ? await choosePartAndTest(outcome, found, place) : found
+  const mistake = findMissingPart(outcome, place) ?? (await findLeakingState(outcome, place))
+  const found = await findRightAndWrong(outcome, mistake ?? (await findFault(outcome, place)), place)
+  const findings = found && !mistake ? await choosePartAndTest(outcome, found, place) : found
   return withPlaceToBegin(outcome, findings, place, UNCLEAR_TRIALS)
 }
 

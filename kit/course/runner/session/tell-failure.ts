@@ -1,6 +1,6 @@
 /**
  * Prints the report about a step that does not pass, as its parts become known: first the verdict, then what the trials
- * find, and last the slips that TypeScript finds.
+ * find, and last the mistakes that TypeScript finds.
  *
  * If the report is higher than the terminal, its verdict scrolls away. Then a brief report stays below it, and is drawn
  * again with each addition.
@@ -20,7 +20,7 @@ import { silenceReport, stepLine, stepReport, verdictLine } from '../reports/lab
 import { bareOutput } from '../reports/printed-output.ts'
 import { testRows } from '../reports/test-rows.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
-import { type SlipSearch, startSlipSearch, withImports } from './slip-rows.ts'
+import { type DiagnosticSearch, startDiagnosticSearch, withImports } from './diagnostic-rows.ts'
 
 export interface Telling {
   readonly root: string
@@ -34,8 +34,8 @@ export interface Telling {
   readonly watching: boolean
   /** They follow the report. */
   readonly lastLines: readonly string[]
-  /** The search for slips in this step, if it has already begun. */
-  readonly slipSearch?: SlipSearch | undefined
+  /** The search for mistakes in this step, if it has already begun. */
+  readonly diagnosticSearch?: DiagnosticSearch | undefined
   /** Ends what comes after the verdict. */
   readonly signal: AbortSignal | undefined
 }
@@ -48,7 +48,7 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   const { step } = judged
   const guideLine = findGuideLine(root, judged)
   let outcome = judged
-  let slips: Row[] = []
+  let diagnostics: Row[] = []
   const verdict = verdictLine(outcome, paint, width)
   const add = createScreen(line, (room) => {
     if (!hasMistake(outcome)) return []
@@ -57,14 +57,20 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
     const printed: Row = ['Printed', bareOutput(outcome)]
     const effect: Row = ['Effect', printable(outcome.harm?.outcome ?? '')]
     const fault = outcome.harm ? findingRows(outcome, paint) : []
-    const all = [effect, ...fault, ...blocks.flatMap((block) => ('rows' in block ? block.rows : [])), printed, ...slips]
+    const all = [
+      effect,
+      ...fault,
+      ...blocks.flatMap((block) => ('rows' in block ? block.rows : [])),
+      printed,
+      ...diagnostics,
+    ]
     return briefReport(verdict, all, paint, width, room)
   })
   add([verdict])
   writeLastRun(root, outcome, outcomes)
 
-  const startSearch = () => startSlipSearch(root, judged.lab, step, signal)
-  const slipSearch = telling.slipSearch ?? (hasMistake(outcome) ? startSearch() : undefined)
+  const startSearch = () => startDiagnosticSearch(root, judged.lab, step, signal)
+  const diagnosticSearch = telling.diagnosticSearch ?? (hasMistake(outcome) ? startSearch() : undefined)
   line.show(stepLine(step, 'checking each part', undefined, paint, width))
   const silent: RunEvents['silent'] = (_, test, silentMs) => add(silenceReport(test, silentMs, watching, paint, width))
   const findings = runner && (await runPartTrials(root, runner, outcome, { silent }))
@@ -74,11 +80,11 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   add([...stepReport(outcome, paint, width, { watching, guideLine }).slice(1), '', ...lastLines])
 
   const failure = outcome.shown?.failure ?? outcome.problem
-  if (!hasMistake(outcome) || failure?.imports?.length) return slipSearch?.end()
+  if (!hasMistake(outcome) || failure?.imports?.length) return diagnosticSearch?.end()
   line.show(stepLine(step, 'checking the types', undefined, paint, width))
-  slips = await (slipSearch ?? startSearch()).rows(outcome, paint)
+  diagnostics = await (diagnosticSearch ?? startSearch()).rows(outcome, paint)
   line.clear()
-  if (slips.length > 0) add([...indent(rows(slips, paint, width - 8), 6), ''])
+  if (diagnostics.length > 0) add([...indent(rows(diagnostics, paint, width - 8), 6), ''])
 }
 
 function withImportsToWrite(root: string, outcome: StepOutcome): StepOutcome {

@@ -11,7 +11,7 @@ import type { PoolRunnerInitializer } from 'vitest/node'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { withWatchedLoops } from '../../slips/watch-loops.ts'
+import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import { IS_DEBUGGED } from './signs-of-life.ts'
 
 export interface LabSteps {

@@ -7,8 +7,8 @@
 import { readFileSync } from 'node:fs'
 import { beforeEach, expect, inject } from 'vitest'
 import type { Step } from '../../catalog.ts'
-import { captureConsole } from '../../slips/capture-console.ts'
-import { formatValues } from '../../slips/format-values.ts'
+import { captureConsole } from '../../diagnostics/capture-console.ts'
+import { formatValues } from '../../diagnostics/format-values.ts'
 
 interface OwnCode {
   readonly root: string

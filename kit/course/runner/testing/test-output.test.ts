@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { formatValues, MAX_CALL_LENGTH } from '../../slips/format-values.ts'
+import { formatValues, MAX_CALL_LENGTH } from '../../diagnostics/format-values.ts'
 import { recordOutput } from './test-output.ts'
 
 const realConsole = { ...console }

@@ -4,8 +4,8 @@
  * Guarantee: the last calls of each test are kept, whole and in order, within a fixed amount of memory.
  */
 import { counted } from '#kit/counted.ts'
-import { captureConsole } from '../../slips/capture-console.ts'
-import { formatValues, MAX_CALL_LENGTH } from '../../slips/format-values.ts'
+import { captureConsole } from '../../diagnostics/capture-console.ts'
+import { formatValues, MAX_CALL_LENGTH } from '../../diagnostics/format-values.ts'
 import type { Printed } from '../outcomes/outcome.ts'
 
 const MAX_CALLS = 100

@@ -1,5 +1,5 @@
 /**
- * The slips and type errors in a step's files, which are often the cause of a failure. They come after the verdict,
+ * The mistakes and type errors in a step's files, which are often the cause of a failure. They come after the verdict,
  * so they stand below the report: there, they move nothing that the reader is about to click.
  */
 
@@ -21,9 +21,12 @@ export function createTypeErrors(ask: AskTypes) {
       const link = html('a', { href: sourceAddress({ path, at: line }) }, `${path.split('/').at(-1)}:${line}`)
       return html('p', {}, html('b', { class: 'bad' }, kind), ' in ', link, ': ', ...words)
     }
-    const [slips = [], problems = []] = await Promise.all([ask('slips', path, false), ask('problems', path)])
+    const [diagnostics = [], problems = []] = await Promise.all([
+      ask('diagnostics', path, false),
+      ask('problems', path),
+    ])
     return [
-      ...slips.map((slip) => paragraph('Note', slip.lines[0]!, ...withInlineCode(slip.text))),
+      ...diagnostics.map((diagnostic) => paragraph('Note', diagnostic.lines[0]!, ...withInlineCode(diagnostic.text))),
       ...problems.map(({ from, message }) => paragraph('Type error', lineAt(text, from), message.split('\n', 1)[0]!)),
     ]
   }

@@ -27,7 +27,7 @@ export interface LessonEditor {
   /** Names these functions in the task, marks them, and opens the first one. */
   showPlaces(functions: readonly string[]): void
   mark(lines: readonly number[], label: string): void
-  /** The slips in the code of a run, which TypeScript finds. There are none if the code has been edited since. */
+  /** The mistakes in the code of a run, which TypeScript finds. There are none if the code has been edited since. */
   notesOn(played: Played): Promise<Paragraph[]>
   /** Shows a notice above the code. */
   readonly say: Say
@@ -118,8 +118,8 @@ export function createLessonEditor(
       const { source } = played
       // Somebody who only reads does not load the compiler.
       if (source.text !== text() || flow.file.isOurs(source.text)) return []
-      const slips = (await askTypes('slips', file, !hasPassed(played))) ?? []
-      return slips.map((slip) => noteOf(source, slip))
+      const diagnostics = (await askTypes('diagnostics', file, !hasPassed(played))) ?? []
+      return diagnostics.map((diagnostic) => noteOf(source, diagnostic))
     },
   }
 }

@@ -13,7 +13,7 @@ export function styleOf(played: Played): VerdictStyle {
 
 /**
  * @param isOwn whether the learner's code has run, and not a checkpoint
- * @param notes about slips. They often name the cause, so they follow the first paragraph
+ * @param notes about mistakes. They often name the cause, so they follow the first paragraph
  */
 export function describeRun(
   played: Played,

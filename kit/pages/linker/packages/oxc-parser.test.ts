@@ -1,6 +1,6 @@
 import { type ParseResult, parseSync } from 'oxc-parser'
 import { expect, it } from 'vitest'
-import { readReleasedStubs } from '#course/carry/released-stubs.ts'
+import { readReleasedStubs } from '#course/migrate/released-stubs.ts'
 import { bindingsIn } from '#course/stubs/import-text.ts'
 import { parseSync as parseInPage } from './oxc-parser.ts'
 
@@ -14,7 +14,7 @@ export const { k, l: [m, , ...n], o = 1 } = await import('./k.ts')
 export default class { static #p = 1; get q() { return 1 } }
 `
 
-/** All that carrying work reads. */
+/** All that migrating work reads. */
 function summaryOf({ program, comments, module, errors }: ParseResult) {
   const span = ({ start, end }: { start: number; end: number }) => [start, end]
   return {

@@ -1,5 +1,5 @@
 /**
- * Stands in for oxc-parser in a page, as far as `kit/course/carry` and the trials of parts use it.
+ * Stands in for oxc-parser in a page, as far as `kit/course/migrate` and the trials of parts use it.
  *
  * oxc is native code, and its WebAssembly build needs shared memory, which a page from a disk or from GitHub Pages does
  * not get. Babel's parser is JavaScript and gives the same kind of tree (ESTree). This file adds oxc's lists of imports

@@ -3,14 +3,14 @@
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { loadJson } from '../../workers/page/start-worker.ts'
-import type { WorkToCarry } from '../carry-work.ts'
 import { type ChapterFile, mergeWork } from '../incoming-work.ts'
+import type { WorkToMigrate } from '../migrate-work.ts'
 import { readFiles } from '../read-files.ts'
 import { importRecords, readName, readRecords, saveName } from './saved-lessons.ts'
 import { importNotes } from './saved-passes.ts'
 import { markCopied, workTexts } from './saved-work.ts'
 import { prepareUndo } from './undo.ts'
-import { carryInWorker, importWork, loadStubs } from './update-work.ts'
+import { importWork, loadStubs, migrateInWorker } from './update-work.ts'
 import { keepVersion } from './versions.ts'
 
 const MAX_NAMED_FILES = 10
@@ -32,8 +32,13 @@ export async function openFiles(
 
   const own = { texts: workTexts(), records: readRecords() }
   const incoming = { texts, records: record?.lessons }
-  const exports = await loadJson<WorkToCarry['exports']>('exports')
-  const { taken, refused, notes } = await mergeWork(own, incoming, { stubs, exports, chapters, carry: carryInWorker })
+  const exports = await loadJson<WorkToMigrate['exports']>('exports')
+  const { taken, refused, notes } = await mergeWork(own, incoming, {
+    stubs,
+    exports,
+    chapters,
+    migrate: migrateInWorker,
+  })
   for (const path of refused) keepVersion(path, { text: texts[path]!, stub: stubs[path] ?? '' }, 'your own version')
   const undoButtons = prepareUndo(Object.keys(taken), onUndo)
   const updateNotes = await importWork(taken, 'an opened file')

@@ -40,7 +40,7 @@ export function hasSeen({ checksums }: StepResult, path: string, text: string): 
 }
 
 /** An update of the stubs changes a file, but not what the learner wrote. So the results still hold. */
-export function carryResults(path: string, before: string, after: string): void {
+export function migrateResults(path: string, before: string, after: string): void {
   for (const key of keysWith(RESULT)) {
     const result = readResult(key.slice(RESULT.length))
     if (!result || !hasSeen(result, path, before)) continue

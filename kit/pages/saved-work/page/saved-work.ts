@@ -2,7 +2,7 @@
  * What somebody has written on these pages, kept in the browser. Only typing overwrites a file: all else leaves an
  * earlier version.
  *
- * A file is kept with the stub from which it began, so that a later version of the site can carry it over. The keys
+ * A file is kept with the stub from which it began, so that a later version of the site can migrate it. The keys
  * `kit.file.<path>` and `kit.step.<id>` are released data.
  */
 import type { StepStatus } from '#course/runner/outcomes/outcome.ts'

@@ -1,0 +1,20 @@
+/**
+ * A program that prints the mistakes in files of a step that has failed, as JSON. Its arguments are the paths from the root.
+ * TypeScript blocks its process for seconds, so `npm run lab` gives it one that can be ended.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
+import { readDiagnostics } from './read-diagnostics.ts'
+import type { Diagnostic } from './remark.ts'
+
+/** Given code must see the learner's classes: to TypeScript, those of the solution are other types. */
+const paths = Object.fromEntries(
+  Object.entries(LAB_OF).map(([component, lab]) => [`#${component}/*`, [`${withSlashes(root)}/labs/${lab}/src/*`]]),
+)
+const diagnostics = process.argv.slice(2).flatMap((file) => {
+  const remarks = readDiagnostics(root, { file, text: readFileSync(join(root, file), 'utf8') }, true, paths)
+  return remarks.map(({ text, lines }): Diagnostic => ({ text, file, line: lines[0]! }))
+})
+console.log(JSON.stringify(diagnostics))
