@@ -9,8 +9,8 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Lab, readCatalog } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 
 const ROUND = ['solved', 'half', 'mistaken', 'nothing'] as const
 

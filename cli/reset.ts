@@ -27,12 +27,12 @@ import {
   keepCopies,
   type StubTree,
   stubPath,
-  writeFiles,
   writeStubs,
 } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import { copyInto } from './user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {

@@ -5,10 +5,10 @@
  */
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { out } = parseArgs({ args, options: { out: { type: 'string' } } }).values

@@ -15,10 +15,11 @@ import { outdatedTexts } from '#authoring/gate/generated-texts.ts'
 import { readCourse } from '#authoring/gate/read-course.ts'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { runStubs, type StubsRequest } from '#course/stubs/command.ts'
-import { labNames, writeFiles } from '#course/stubs/stub-tree.ts'
+import { labNames } from '#course/stubs/stub-tree.ts'
 import { recordingFile } from '#course/switches/blocks.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { IGNORED } from '#cli/edition/texts.ts'
 import { isFree } from '#cli/edition/write-edition.ts'
-import { listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { JUNK_FILES } from '#kit/system/junk-files.ts'
 
 const OF_SYSTEMS = ['.DS_Store', '._queue.ts', '__MACOSX/queue.ts', 'Thumbs.db', 'desktop.ini']

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 
 /** The start file, or what a lesson makes of the file. */
 export interface Version {

@@ -8,8 +8,8 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 
 /** The top folders of the code. Each imports only those before it in this list, and a lab imports no other lab. */
 const AREAS = [

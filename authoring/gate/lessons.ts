@@ -12,7 +12,7 @@ import { type Box, type Chip, isWire, type Part } from '#course/lessons/picture.
 import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { runLines } from '#course/lessons/run-text.ts'
-import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 
 export interface CheckedLesson {
   readonly problems: readonly string[]

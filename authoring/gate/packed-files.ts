@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFiles } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 
 /** npm packs them in any case. */
 const ALWAYS = ['LICENSE', 'README.md', 'package.json']

@@ -13,7 +13,7 @@ import { Repository } from '#cli/update/repository.ts'
 import type { Lab, Step } from '#course/catalog.ts'
 import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
 import type { Release } from '#course/migrate/releases.ts'
-import { readFiles } from '#course/stubs/stub-tree.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
 import {
   createPristineTree,
   type KitParts,

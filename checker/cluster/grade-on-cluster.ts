@@ -5,9 +5,10 @@
  * Guarantees: a step is judged until its result has arrived, and not again. The Job replaces a pod that is lost, and
  * its successor gets what is left of the submission. Each submission ends with its grade or with a reason.
  */
-import { readFiles } from '#course/stubs/stub-tree.ts'
+
 import type { RetryOptions } from '#kit/client/retry.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
 import type { judgeSubmission } from '../judge/judge-submission.ts'
 import { createJob, createNamespace, followJob, removeJob } from './grading-job.ts'
 import { type JobOptions, NAMESPACE } from './job.ts'

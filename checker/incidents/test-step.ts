@@ -1,7 +1,7 @@
 /** Runs the tests of a step on mended code. The checker and `npm run incident -- check` both demand that they pass. */
 import { join } from 'node:path'
 import { readCatalog } from '#course/catalog.ts'
-import { readFiles } from '#course/stubs/stub-tree.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
 import { onlySteps } from '../grade/merge.ts'
 import { type JudgingOptions, judgeSubmission } from '../judge/judge-submission.ts'
 import type { StepGrade } from '../shared/results.ts'

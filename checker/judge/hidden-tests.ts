@@ -8,8 +8,8 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix, sep } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 
 /** Under a lab's folder in a pristine tree, where its own tests are. */
 const PLACE = 'tests/hidden'

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import type { Export, Exports } from '#course/migrate/homes.ts'
 import { migrateLab } from '#course/migrate/migrate-lab.ts'
 import { findBeginning } from '#course/migrate/released-stubs.ts'
-import { readFiles, writeFiles } from '#course/stubs/stub-tree.ts'
+import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 
 /** The folder beside a lab's `src` where the learner's files wait. */
 export const SUBMITTED = 'submitted'

@@ -5,7 +5,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { labNames, listFiles } from '#course/stubs/stub-tree.ts'
+import { labNames } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { zipOf } from '../../checker/intake/zip-of.ts'
 import { template } from './texts.ts'
 

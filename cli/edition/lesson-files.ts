@@ -8,7 +8,7 @@ import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '#course/less
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { GIVEN_FILE, readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { folderOf, lessonFiles } from '#course/lessons/read-chapters.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 
 /** A Markdown link to a file: its text, and its path without the anchor. */
 const LINK = /\[([^[\]]*)\]\(((?!\w+:)[^)#\s]+)[^)]*\)/g

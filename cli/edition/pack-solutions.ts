@@ -10,7 +10,7 @@ import { dirname, join, relative } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { exportsOf } from '#course/migrate/homes.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { bundle } from '#loading/bundle.mjs'
 
 const BUNDLE = 'bundle.mjs'

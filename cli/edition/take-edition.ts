@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/migrate/homes.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as edition } from '#kit/repository-root.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { describeWritten, hasEdition, writeEdition } from '../edition/write-edition.ts'
 
 const [folder = ''] = process.argv.slice(2)

@@ -8,9 +8,10 @@ import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
-import { generateStubTree, labNames, readFiles } from '#course/stubs/stub-tree.ts'
+import { generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
 
 /** Shorter lines, and a few longer ones, say the same in given code, in tests and in solutions. */
 const TELLING_LENGTH = 30

@@ -1,7 +1,8 @@
 /** All files of a workshop: the kit with its solutions, as the package has it, and stubs to work on. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
+import { generateStubTree, labNames, STUBS } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
 import { bookFiles } from './guide-files.ts'
 import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'

@@ -8,9 +8,9 @@ import { existsSync, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } 
 import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { openPromise } from 'yauzl'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 
 /** Editions of every version have this file. */

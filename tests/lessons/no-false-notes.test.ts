@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { readDiagnostics } from '#course/diagnostics/read-diagnostics.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { playAndRead } from './play-and-read.ts'
 
 const DESIGNS = join(root, 'tests/small')

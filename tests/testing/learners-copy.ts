@@ -2,8 +2,9 @@
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { extname, join, relative } from 'node:path'
 import { RECORD_FILE } from '#course/lessons/record.ts'
-import { generateStubTree, writeFiles } from '#course/stubs/stub-tree.ts'
+import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 

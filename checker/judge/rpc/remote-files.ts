@@ -8,7 +8,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Function as Declared, parseSync, type Statement } from 'oxc-parser'
-import { listFiles } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
 

@@ -1,9 +1,9 @@
 /** The line to write, if an import has a wrong path or is missing. */
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { componentOf, type Exports, exportsOf, findHome, hasExport, readExports } from '../migrate/homes.ts'
 import { type Binding, bindingsOf, printImports } from '../stubs/import-text.ts'
-import { listFiles } from '../stubs/stub-tree.ts'
 import { findSyntaxError } from './syntax-error.ts'
 
 const WRONG_PATH = /Cannot find (?:module|package) '([^']+)'|Missing "([^"]+)" specifier/

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFiles } from '../stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { createPaint } from '../terminal/paint.ts'
 import { renderMarkdown } from './render-markdown.ts'
 

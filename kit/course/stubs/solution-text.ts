@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { type ParsedFile, parseFile, sourceText } from './declarations.ts'
 import type { Task } from './generate-stub.ts'
-import { listFiles } from './stub-tree.ts'
 
 export interface Passage {
   readonly symbol: string

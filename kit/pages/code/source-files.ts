@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import { listFiles } from '#course/stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { LIB_FOLDER } from '../course-data/source-address.ts'
 
 /** Texts by path from the root. */

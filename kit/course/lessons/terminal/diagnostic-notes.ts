@@ -1,5 +1,5 @@
 /** The notes that follow a verdict in the terminal, and the text for a helper. */
-import { writeFiles } from '../../stubs/stub-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import type { Chapter, Lesson } from '../lesson.ts'
 import { hasPassed, type Played } from '../played.ts'
 import { noteOf, type Paragraph, textForHelper, verdictOf } from '../verdict.ts'

@@ -5,7 +5,8 @@
  * Without a keyboard, it prints the whole lesson and runs the file once.
  */
 import { basename, join } from 'node:path'
-import { generateStubTree, writeFiles } from '../../stubs/stub-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
+import { generateStubTree } from '../../stubs/stub-tree.ts'
 import { functionsOfTask } from '../changed-functions.ts'
 import type { Chapter, Lesson } from '../lesson.ts'
 import { fileOf } from '../lesson-code.ts'

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { generateStubTree, writeFiles } from '../../stubs/stub-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
+import { generateStubTree } from '../../stubs/stub-tree.ts'
 import { ownSteps, standIns } from './stand-in-report.ts'
 
 it('a cluster says in which steps the code of the learner runs', () => {

@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { HANDED_OUT, listFiles } from '../../stubs/stub-tree.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
+import { HANDED_OUT } from '../../stubs/stub-tree.ts'
 
 /** Paths from the root. An edition lists its files. In a clone, a file is known to be added only until it is committed. */
 export function addedFiles(root: string, folders: readonly string[]): string[] {

@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import type { Lab } from '../../catalog.ts'
-import { HANDED_OUT, recordGiven, writeFiles } from '../../stubs/stub-tree.ts'
+import { HANDED_OUT, recordGiven } from '../../stubs/stub-tree.ts'
 import { importWarnings } from './import-warnings.ts'
 
 const lab = { name: '03-scheduler' } as Lab

@@ -6,9 +6,10 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { listFiles } from '#kit/system/file-tree.ts'
 import type { Lab } from '../../catalog.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
-import { labNames, listFiles } from '../../stubs/stub-tree.ts'
+import { labNames } from '../../stubs/stub-tree.ts'
 import { isEndless, type StepOutcome, type TestOutcome, timeLimitOf } from '../outcomes/outcome.ts'
 
 /** As StepOutcome, without the objects of the catalogue. */

@@ -5,10 +5,10 @@
  */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { courseSteps, type Lab, type Step } from '../../catalog.ts'
 import { inLearningOrder, stepAfter } from '../../core.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
-import { listFiles } from '../../stubs/stub-tree.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { nextHint, openedHints } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
