@@ -9,7 +9,14 @@ import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/les
 import { type ChapterCode, codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { type Box, type Chip, isWire, type Part } from '#course/lessons/picture.ts'
-import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import {
+  type ChapterProgram,
+  type Component,
+  failingSeed,
+  findScene,
+  type LessonRun,
+  playLesson,
+} from '#course/lessons/play-lesson.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { runLines } from '#course/lessons/run-text.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
@@ -60,7 +67,7 @@ export async function checkLesson(
   folder: string,
   chapterCode: ChapterCode = readChapterCode(root, chapter),
 ): Promise<CheckedLesson> {
-  const { number, question } = lesson
+  const { number } = lesson
   const program = await loadProgram(root, chapter)
   const code = codeOf(chapterCode, lesson)
   const startFile = join(folder, `before-${number}.ts`)
@@ -72,30 +79,13 @@ export async function checkLesson(
   const newLines = countNewLines(code.before!, code.after!)
   const words = countWords(lesson)
 
-  const problems: string[] = []
-  const demand = (isTrue: unknown, problem: string) => isTrue || problems.push(problem)
-  const message = `${before.failure?.message} ${before.failure?.thrown ?? ''}`
-  demand(!after.failure, `Its checkpoint fails "${after.title}": ${after.failure?.message}`)
-  demand(!after.frames.some(({ picture }) => hasRedMark(picture)), 'The picture of its checkpoint has a red mark.')
-  demand(failsAsTold(lesson, before), `The checkpoint before it does not fail the scene as told: ${message}`)
-  const aboutId = before.failure?.aboutId
-  const blamed = piecesOf(before.frames.at(-1)?.picture ?? []).filter(({ id }) => id !== undefined && id === aboutId)
-  demand(aboutId !== undefined, 'The verdict on the checkpoint before it does not say what it is about.')
-  demand(aboutId === undefined || hasRedMark(blamed), `The last picture before it has no red mark on "${aboutId}".`)
-  demand(new RegExp(question.evidence).test(runLines(before).join('\n')), 'The run has no evidence for the answer.')
-  demand(!lesson.failsWith.includes(question.evidence), 'The evidence for the answer only repeats `fails`.')
-  for (const title of lesson.breaks) {
-    demand(!(await failingSeed(findScene(program, earlier, title))), `"${title}" fails before the lesson, too.`)
-    const scene = { ...findScene(program, own, title), seeds: SEEDS_TO_BREAK }
-    demand(await failingSeed(scene), `It does not break "${title}".`)
-  }
-  const isHunt = lesson.kind === 'hunt'
-  demand(!isHunt || lesson.brings.length + lesson.breaks.length === 0, 'A hunt brings and breaks nothing.')
-  const maxLines = lesson.id === 'scheduler-1' || isHunt ? MAX_NEW_LINES_OF_SHORT_LESSON : MAX_NEW_LINES
-  demand(newLines <= maxLines, `It has more than ${maxLines} new lines.`)
-  demand(words <= MAX_WORDS, `It has more than ${MAX_WORDS} words.`)
-  demand(lesson.hints.length > 0, 'It has no hint.')
-  demand(lesson.minutes >= 2 && lesson.minutes <= 15, 'It must take 2 to 15 minutes.')
+  const problems = [
+    ...checkPassingRun(after),
+    ...checkFailingRun(lesson, before),
+    ...checkEvidence(lesson, before),
+    ...(await checkBrokenScenes(program, lesson, earlier, own)),
+    ...checkLimits(lesson, newLines, words),
+  ]
 
   const sizes = `${String(words).padStart(3)} words  ${String(newLines).padStart(2)} new lines`
   return {
@@ -121,6 +111,68 @@ export function checkQuestions({ lessons }: Pick<Chapter, 'lessons'>): string[] 
     const names = won.map(({ name }) => name).join(', ')
     problems.push(`The ${rule} answer is right in ${won.length} of ${lessons.length} lessons: ${names}.`)
   }
+  return problems
+}
+
+/** Checks the run of the lesson's own checkpoint. */
+function checkPassingRun({ title, failure, frames }: LessonRun): string[] {
+  const problems: string[] = []
+  if (failure) problems.push(`Its checkpoint fails "${title}": ${failure.message}`)
+  if (frames.some(({ picture }) => hasRedMark(picture))) problems.push('The picture of its checkpoint has a red mark.')
+  return problems
+}
+
+/** Checks the run of the code with which the lesson begins. */
+function checkFailingRun(lesson: Lesson, run: LessonRun): string[] {
+  const problems: string[] = []
+  if (!failsAsTold(lesson, run)) {
+    const message = `${run.failure?.message} ${run.failure?.thrown ?? ''}`
+    problems.push(`The checkpoint before it does not fail the scene as told: ${message}`)
+  }
+  const aboutId = run.failure?.aboutId
+  if (aboutId === undefined) {
+    problems.push('The verdict on the checkpoint before it does not say what it is about.')
+  } else {
+    const blamed = piecesOf(run.frames.at(-1)?.picture ?? []).filter(({ id }) => id === aboutId)
+    if (!hasRedMark(blamed)) problems.push(`The last picture before it has no red mark on "${aboutId}".`)
+  }
+  return problems
+}
+
+/** Checks that the failing run shows the right answer to the lesson's question. */
+function checkEvidence({ question: { evidence }, failsWith }: Lesson, run: LessonRun): string[] {
+  const problems: string[] = []
+  if (!new RegExp(evidence).test(runLines(run).join('\n'))) problems.push('The run has no evidence for the answer.')
+  if (failsWith.includes(evidence)) problems.push('The evidence for the answer only repeats `fails`.')
+  return problems
+}
+
+/** Checks that each scene in `breaks` passes before the lesson, and fails after it. */
+async function checkBrokenScenes(
+  program: ChapterProgram,
+  lesson: Lesson,
+  earlier: Component,
+  own: Component,
+): Promise<string[]> {
+  const problems: string[] = []
+  for (const title of lesson.breaks) {
+    if (await failingSeed(findScene(program, earlier, title))) problems.push(`"${title}" fails before the lesson, too.`)
+    const scene = { ...findScene(program, own, title), seeds: SEEDS_TO_BREAK }
+    if (!(await failingSeed(scene))) problems.push(`It does not break "${title}".`)
+  }
+  return problems
+}
+
+function checkLimits(lesson: Lesson, newLines: number, words: number): string[] {
+  const problems: string[] = []
+  const isHunt = lesson.kind === 'hunt'
+  if (isHunt && lesson.brings.length + lesson.breaks.length > 0) problems.push('A hunt brings and breaks nothing.')
+  const maxLines = lesson.id === 'scheduler-1' || isHunt ? MAX_NEW_LINES_OF_SHORT_LESSON : MAX_NEW_LINES
+  if (newLines > maxLines) problems.push(`It has more than ${maxLines} new lines.`)
+  if (words > MAX_WORDS) problems.push(`It has more than ${MAX_WORDS} words.`)
+  if (lesson.hints.length === 0) problems.push('It has no hint.')
+  const hasUsualLength = lesson.minutes >= 2 && lesson.minutes <= 15
+  if (!hasUsualLength) problems.push('It must take 2 to 15 minutes.')
   return problems
 }
 
