@@ -7,6 +7,7 @@ import type { Action } from './messages.ts'
 const FAULT_MS = 60_000
 
 const play = (label: string, move: Move | Move[]): Action => ({ label, request: { do: 'play', move } })
+const featured = (label: string, move: Move | Move[]): Action => ({ ...play(label, move), isFeatured: true })
 
 /** The two faults that show most come first, unless they are in force. */
 export function clusterActions({ nodes, pods, components }: Overview): Action[] {
@@ -17,8 +18,8 @@ export function clusterActions({ nodes, pods, components }: Overview): Action[] 
   const members = components.filter(({ program, state }) => program === 'etcd' && state === 'running')
   const stops = members.slice(1).map(({ name }): Move => ({ type: 'stop', component: name }))
   return [
-    ...(busiest ? [play(`Switch ${busiest.name} off`, { type: 'power-off', node: busiest.name })] : []),
-    ...(stops.length > 0 ? [play('Stop a majority of etcd', stops)] : []),
+    ...(busiest ? [featured(`Switch ${busiest.name} off`, { type: 'power-off', node: busiest.name })] : []),
+    ...(stops.length > 0 ? [featured('Stop a majority of etcd', stops)] : []),
     play('End all faults', { type: 'heal' }),
     play('Crash all components', { type: 'crash', component: '*' }),
     ...networkActions('*'),

@@ -106,4 +106,8 @@ export interface Frame {
 }
 
 /** A command for the terminal, or a request. */
-export type Action = { readonly label: string } & ({ readonly command: string } | { readonly request: ClusterRequest })
+export type Action = {
+  readonly label: string
+  /** The button "Break it" plays the first fault that has this mark. */
+  readonly isFeatured?: true
+} & ({ readonly command: string } | { readonly request: ClusterRequest })

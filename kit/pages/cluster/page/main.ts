@@ -144,10 +144,11 @@ async function share(): Promise<void> {
   }
 }
 
-/** Plays the first fault of the list, if it is one of the two that show most. Then it shows the list. */
+/** Plays the first featured fault, if one is left. Then it shows the list of all faults. */
 async function breakCluster(): Promise<void> {
-  const [first] = (await screen.ask<Explanation<Action>>({ do: 'explain', id: CLUSTER })).actions
-  if (first && /^(Switch|Stop) /.test(first.label)) await screen.act(first)
+  const { actions } = await screen.ask<Explanation<Action>>({ do: 'explain', id: CLUSTER })
+  const fault = actions.find(({ isFeatured }) => isFeatured)
+  if (fault) await screen.act(fault)
   screen.choose(CLUSTER)
 }
 
