@@ -6,15 +6,15 @@ import type { Host } from '../linker/program.ts'
 import { playPuzzle } from './play-puzzle.ts'
 import type { Puzzle, Round } from './puzzle.ts'
 
-/** A printed line belongs to the latest round. */
-export type PuzzleSign = { readonly index: number; readonly round: Round } | { readonly printed: string }
+/** A message from the Worker to the page. A printed line belongs to the latest round. */
+export type PuzzleMessage = { readonly index: number; readonly round: Round } | { readonly printed: string }
 
 /** For each situation. An endless loop that prints must not flood the page. */
 const MAX_PRINTED_LINES = 100
 const MAX_LINE_LENGTH = 1000
 
 export async function run(puzzle: Puzzle, host: Host): Promise<void> {
-  const say = (sign: PuzzleSign) => host.say(sign)
+  const say = (message: PuzzleMessage) => host.say(message)
   let count = 0
   captureConsole((values) => {
     if (count > MAX_PRINTED_LINES) return

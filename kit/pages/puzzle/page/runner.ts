@@ -5,7 +5,7 @@
 import { mayPause } from '../../workers/may-pause.ts'
 import { startProgram } from '../../workers/page/start-worker.ts'
 import type { Puzzle, Round } from '../puzzle.ts'
-import type { PuzzleSign } from '../run-puzzle.ts'
+import type { PuzzleMessage } from '../run-puzzle.ts'
 
 export interface PlayedRound extends Round {
   readonly printed: string[]
@@ -40,14 +40,14 @@ function prepare(puzzle: Puzzle) {
   const rounds: PlayedRound[] = []
   let timer: number | undefined
   let hasFailed = false
-  const program = startProgram<void, PuzzleSign>({
+  const program = startProgram<void, PuzzleMessage>({
     chunks: ['run-puzzle', `puzzle-${puzzle.step}`],
     moved: {},
     program: 'kit/pages/puzzle/run-puzzle.ts',
     input: puzzle,
-    onSign(sign) {
-      if ('printed' in sign) rounds.at(-1)?.printed.push(sign.printed)
-      else rounds[sign.index] = { ...sign.round, printed: rounds[sign.index]?.printed ?? [] }
+    onSign(message) {
+      if ('printed' in message) rounds.at(-1)?.printed.push(message.printed)
+      else rounds[message.index] = { ...message.round, printed: rounds[message.index]?.printed ?? [] }
     },
   })
   program.result.catch(() => {

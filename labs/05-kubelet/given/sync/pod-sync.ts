@@ -4,6 +4,8 @@
  *
  * A sync may fail at any point. Then it is simply called again: each step does its work, or finds that the work is done.
  *
+ * You can read `isLegacy` as false. Only the incidents set it, so that their saved games replay unchanged.
+ *
  * Source: kubernetes `pkg/kubelet/kubelet.go` (SyncPod, SyncTerminatingPod, SyncTerminatedPod),
  * `pkg/kubelet/kuberuntime/kuberuntime_manager.go` (SyncPod).
  */
