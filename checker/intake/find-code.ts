@@ -6,7 +6,7 @@
  * lab is ignored.
  */
 import { lstatSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
@@ -19,6 +19,11 @@ const SHORT_NAME = /^lab[ _-]*0*(?<number>\d)$/i
 const COPY = /([ _-]*(\(\d+\)|copy|main|master))+$/i
 /** Other files of a checkout. */
 const NOT_THEIRS = new Set(['node_modules', 'kit', 'checker', 'solutions', 'given', 'tests', 'docs'])
+/** Students may use these names, too, as C. Li does. So such a folder is the kit's only if it has these subfolders. */
+const TOOL_FOLDERS = new Map([
+  ['cli', ['doctor', 'update']],
+  ['authoring', ['gate', 'mutants']],
+])
 const MAX_DEPTH = 16
 
 /** The lab in the name of a folder or archive: `06-kube-proxy (1)` or `lab6`. */
@@ -99,9 +104,14 @@ function filesBelow(
     .filter(({ name }) => !isJunk(name) && isWanted(name, parts))
     .flatMap((entry) => {
       const from = [...parts, entry.name]
-      if (entry.isDirectory()) return filesBelow(folder, isWanted, from)
-      return [{ from, file: join(folder, ...from), isLink: !entry.isFile() }]
+      const file = join(folder, ...from)
+      if (entry.isDirectory()) return isToolFolder(file) ? [] : filesBelow(folder, isWanted, from)
+      return [{ from, file, isLink: !entry.isFile() }]
     })
+}
+
+function isToolFolder(folder: string): boolean {
+  return TOOL_FOLDERS.get(basename(folder))?.every((name) => isFolder(join(folder, name))) ?? false
 }
 
 /**

@@ -36,6 +36,8 @@ const OF_TOOLS = /(^|\/)(node_modules|\.git)(\/|$)/
 const WANTED = [ARCHIVE, /(^|\/)(student\.txt|submission_metadata\.yml)$|_(text|link)\.html$|_attempt_[\d-]+\.txt$/i]
 /** Other folders of a checkout, which are skipped. */
 const GIVEN = /(^|\/)(kit|checker|solutions|given|tests)\/(?!.*\/src\/)/
+/** Below a lab's `src`, every folder is the student's, whatever its name. */
+const IN_SRC = /(^|\/)\d\d-[^/]+\/src\//
 
 /** Hidden files are skipped. */
 const OTHER_FILES = '.other-files'
@@ -159,7 +161,8 @@ class Target {
   }
 
   wants(path: string): boolean {
-    return !isIgnored(path) && this.#wanted.some((pattern) => pattern.test(path)) && !GIVEN.test(path)
+    const isGiven = GIVEN.test(path) && !IN_SRC.test(path)
+    return !isIgnored(path) && this.#wanted.some((pattern) => pattern.test(path)) && !isGiven
   }
 
   folder(path: string): void {
