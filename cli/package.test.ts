@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { createImportGraph } from './edition/import-graph.ts'
+import { workshopFiles } from './edition/workshop-files.ts'
 
 it('the package has all files that its files import, and no tests of the kit itself', () => {
   const packed = packedFiles(root)
@@ -17,4 +18,12 @@ it('the package has all files that its files import, and no tests of the kit its
   expect(missing.filter((path) => existsSync(join(root, path)))).toEqual([])
   expect(packed.filter((path) => /^(kit|checker|cli).*\.test\.ts$|^(authoring|tests)\//.test(path))).toEqual([])
   expect(packed).toContain('cli/bin.mjs')
+})
+
+it('a workshop that is made from a clone neither has nor needs authoring/ and tests/', () => {
+  const paths = [...workshopFiles(root).keys()]
+  const commands = paths.filter((path) => path.startsWith('cli/') && !path.includes('.fixture.'))
+  const loaded = createImportGraph((path) => readFileSync(join(root, path), 'utf8')).loadedBy(commands)
+  expect(commands).toContain('cli/lab.ts')
+  expect([...paths, ...loaded].filter((path) => /^(authoring|tests)\//.test(path))).toEqual([])
 })

@@ -51,7 +51,11 @@ describe('the kit for a class', () => {
     const paths = [...files.keys()]
     expect(paths.filter((path) => path.endsWith(PACKED_PARTS))).toEqual(packed)
     expect(findAnswers([...files].filter(([path]) => !packed.includes(path)))).toEqual([])
-    expect(paths.filter((path) => /mutants|migrate\/stubs-|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
+    expect(
+      paths.filter((path) =>
+        /mutants|migrate\/stubs-|\.map$|^(authoring|checker|tests)|^(cli|kit).*\.test\.ts$/.test(path),
+      ),
+    ).toEqual([])
   })
 
   it.each(readCatalog())('can leave out the recipes of lab $number, and nothing else', (lab) => {

@@ -1,5 +1,5 @@
 /** All files of a workshop: the kit with its solutions, as the package has it, and stubs to work on. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateStubTree, labNames, STUBS } from '#course/stubs/stub-tree.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
@@ -18,6 +18,8 @@ const ROOT_FILES = [
   'vitest.config.ts',
   'labs/tsconfig.json',
 ]
+/** These need `tests/` or `authoring/`. A packed kit lacks them anyway, but a linked clone has them. */
+const COMMANDS_LEFT_OUT = ['bench', 'checkpoints', 'compat', 'green', 'mutants', 'red', 'soak', 'stubs']
 const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml']
 
 export function workshopFiles(root: string): EditionFiles {
@@ -31,6 +33,7 @@ export function workshopFiles(root: string): EditionFiles {
   }
   for (const path of [...ROOT_FILES, ...bookFiles(root, labNames(root))]) copy(path)
   for (const folder of FOLDERS) copyFolder(folder)
+  for (const command of COMMANDS_LEFT_OUT) files.delete(`cli/${command}.ts`)
   for (const name of labNames(root)) {
     for (const part of PARTS_OF_LABS) copy(`labs/${name}/${part}`)
     for (const part of ['given', 'lessons', 'tests']) copyFolder(`labs/${name}/${part}`, true)
@@ -39,7 +42,7 @@ export function workshopFiles(root: string): EditionFiles {
       files.set(`labs/${name}/src/${path}`, text)
     }
   }
-  return files.set('package.json', packageOf(root))
+  return files.set('package.json', packageOf(root, files))
 }
 
 interface Package {
@@ -52,7 +55,7 @@ interface Package {
 }
 
 /** With the commands that the workshop has, and the types that an editor wants. */
-function packageOf(root: string): string {
+function packageOf(root: string, files: EditionFiles): string {
   const {
     bin: _,
     exports: __,
@@ -61,7 +64,7 @@ function packageOf(root: string): string {
   } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Package
   const isHere = (script: string) => {
     const command = /start\.mjs (\w+)$/.exec(script)?.[1]
-    return ['ts', 'mjs'].some((extension) => existsSync(join(root, `cli/${command}.${extension}`)))
+    return ['ts', 'mjs'].some((extension) => files.has(`cli/${command}.${extension}`))
   }
   const only = (entries: Record<string, string>, isKept: (name: string, value: string) => boolean) =>
     Object.fromEntries(Object.entries(entries).filter(([name, value]) => isKept(name, value)))
