@@ -330,7 +330,7 @@ describe('a kit for a class that is written again', () => {
     const classroom = join(folder, 'classroom')
     const files = edition('1', ['pop'])
     const ofLab = ['given/types.ts', 'lessons/one.yaml', 'README.md'].map((file) => `labs/03-scheduler/${file}`)
-    for (const file of ['kit/cluster/boot/boot.ts', 'solutions/packed.js', 'package.json', ...ofLab])
+    for (const file of ['cli/lab.ts', 'kit/cluster/boot/boot.ts', 'solutions/packed.js', 'package.json', ...ofLab])
       files.set(file, '')
     writeEdition(classroom, files, new Map(), 'beside')
     rmSync(join(classroom, path), { recursive: true })
