@@ -6,7 +6,7 @@
  *
  * With LAB_MINE ("3", "1,4", "all"), both use the learner's code of these labs, and the solutions of the others.
  *
- * The lists of the kit's own tests are in `kit/testing/test-lists.ts`.
+ * Each of the kit's own test files says when it runs: see `kit/testing/test-tags.ts`.
  */
 
 import { relative } from 'node:path'

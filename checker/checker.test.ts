@@ -1,4 +1,8 @@
-/** The judge, tried on submissions that are right, wrong and noisy. hostile-submissions.ts has those that loop or cheat. */
+/**
+ * The judge, tried on submissions that are right, wrong and noisy. hostile-submissions.ts has those that loop or cheat.
+ *
+ * @module-tag early
+ */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,10 @@
-/** Whoever has solved a lab gets all its points here, too: the boundary between tests and code must not get in the way of right code. */
+/**
+ * Whoever has solved a lab gets all its points here, too: the boundary between tests and code must not get in the way of right code.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ */
 
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +13,7 @@ import { afterAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { labsToCheck } from '#testing/chosen-step.ts'
-import { sample } from '#testing/sampling.ts'
+import { ONE_STEP_OF_EACH_LAB, sample } from '#testing/sampling.ts'
 import { gradeOne } from './grade/grade.ts'
 import { namespaceIsolation, processIsolation } from './judge/sandbox/isolate.ts'
 import { whyNoNamespaces } from './judge/sandbox/namespace.ts'
@@ -20,7 +26,7 @@ afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 const catalog = labsToCheck(readCatalog(root))
 const all = catalog.flatMap(({ steps }) => steps)
-const chosen = sample('full-points', all, ({ id }) => id)
+const chosen = sample(all, { of: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] }, ({ id }) => id)
 const chosenLabs = catalog.map((lab) => ({ ...lab, steps: lab.steps.filter((step) => chosen.includes(step)) }))
 
 it.each(chosenLabs)('lab $number', { timeout: BOUNDS.timeoutMs }, async (lab) => {

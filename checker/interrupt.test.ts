@@ -1,4 +1,9 @@
-/** Ctrl-C, tried on the command itself: nothing is left behind, and the next run has the result that one run would have had. */
+/**
+ * Ctrl-C, tried on the command itself: nothing is left behind, and the next run has the result that one run would have had.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

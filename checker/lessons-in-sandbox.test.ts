@@ -1,4 +1,9 @@
-/** The checker plays real checkpoints in a sandbox, and tells their lessons. */
+/**
+ * The checker plays real checkpoints in a sandbox, and tells their lessons.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

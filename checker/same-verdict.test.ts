@@ -3,6 +3,9 @@
  *
  * Each student comes from a seed. They solve a step, and solve, break or half-write the steps beside it. They export a
  * helper from one file to another, add a file of their own, and may use a formatter.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -108,7 +111,8 @@ const seeds = Array.from({ length: STUDENTS }, (_, index) => index + 1)
 const steps = catalog.flatMap((lab) => lab.steps.map((step) => ({ lab, step, id: step.id })))
 
 describe('the terminal and the checker', { timeout: 0 }, () => {
-  it.each(sample('same-verdict', seeds))('agree on the student with seed %i', async (seed) => {
+  const sampledSeeds = sample(seeds, { of: 'students', first: 1 })
+  it.each(sampledSeeds)('agree on the student with seed %i', async (seed) => {
     const random = createRandom(seed, 0)
     const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)]!
     const { lab, step } = pick(steps.filter((each) => !each.step.whole))
@@ -132,7 +136,7 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     if (isRight) expect(points, `step ${step.id} is right`).toBe(step.points)
   })
 
-  it('name the function of an extension that makes a right step fail', async () => {
+  it('name the function of an extension that makes a right step fail', { tags: 'not-sampled' }, async () => {
     const { lab, step } = steps.find(({ id }) => id === '3.7')!
     writeLab(lab, (part) => {
       if (part.symbol === 'toleratesTaints') return 'todo'
@@ -157,7 +161,9 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     expect(await inChecker(lab, step)).toMatchObject({ points: 0, doubt: expect.stringContaining('another step') })
   })
 
-  it('give no silent 0 for a syntax error in the file of another step that exports a helper', async () => {
+  it('give no silent 0 for a syntax error in the file of another step that exports a helper', {
+    tags: 'not-sampled',
+  }, async () => {
     const { lab, step } = steps.find(({ id }) => id === '3.2')!
     writeLab(lab, (part) => (part.symbol === 'toleratesTaints' ? 'syntax' : 'right'))
     addHelper(partsOf(lab).find(({ symbol }) => symbol === 'toleratesTaints')!.file, 'labs/03-scheduler/src/cache.ts')
@@ -183,7 +189,9 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     expect(importWarnings(root, lab)).toEqual([])
   })
 
-  it('both pass a step beside a deleted extension, and with an unused draft that assigns to a constant', async () => {
+  it('both pass a step beside a deleted extension, and with an unused draft that assigns to a constant', {
+    tags: 'not-sampled',
+  }, async () => {
     const { lab, step } = steps.find(({ id }) => id === '3.7')!
     writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
     const file = `labs/${lab.name}/src/${step.files[0]}`
@@ -219,7 +227,8 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
 })
 
 describe('with nothing else written', { timeout: 0 }, () => {
-  it.each(sample('same-verdict.test', steps, ({ id }) => id))('step $id gets its points', async ({ lab, step }) => {
+  const sampledSteps = sample(steps, { of: 'steps', only: ['1.7'] }, ({ id }) => id)
+  it.each(sampledSteps)('step $id gets its points', async ({ lab, step }) => {
     writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
     expect(await inChecker(lab, step)).toEqual({ points: step.points, right: [] })
   })

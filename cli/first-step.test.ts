@@ -1,4 +1,9 @@
-/** The first quarter of an hour in a lab, with the real commands, in a fresh copy of the kit. */
+/**
+ * The first quarter of an hour in a lab, with the real commands, in a fresh copy of the kit.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,9 @@
-/** What `npm run lab` shows of a mistake's effect on a cluster, with the real command in a fresh copy of the kit. */
+/**
+ * What `npm run lab` shows of a mistake's effect on a cluster, with the real command in a fresh copy of the kit.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

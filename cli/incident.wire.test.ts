@@ -1,4 +1,9 @@
-/** Plays incidents as a person does: with the command, bash and the real kubectl, in a folder of its own. */
+/**
+ * Plays incidents as a person does: with the command, bash and the real kubectl, in a folder of its own.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -135,7 +140,11 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
-  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday']))('plays %s', async (id) => {
+  const sampledIncidents = sample(['endless-drain', 'frozen-cluster', 'monday'], {
+    of: 'further incidents',
+    only: ['endless-drain'],
+  })
+  it.each(sampledIncidents)('plays %s', async (id) => {
     const { repair, scenario } = await open(id)
     writeFileSync(join(folder, 'shop.yaml'), scenario.debrief.manifest ?? '')
     // People need longer between two commands than a script does.
@@ -143,7 +152,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toContain('Solved')
   })
 
-  it('lets the player fix a copy of the scheduler', async () => {
+  it('lets the player fix a copy of the scheduler', { tags: 'not-sampled' }, async () => {
     await open('room-to-spare', 'soft-taint')
     const copy = (await succeed('incident code kube-scheduler')).match(/runs: (.*)/)![1]!
     const file = join(folder, copy, 'filters/taints.ts')

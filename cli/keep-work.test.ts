@@ -1,4 +1,9 @@
-/** `import` and `reset` keep the work that they are not about. The real commands run in a fresh copy of the kit. */
+/**
+ * `import` and `reset` keep the work that they are not about. The real commands run in a fresh copy of the kit.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'

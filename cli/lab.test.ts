@@ -1,4 +1,8 @@
-/** The learner's commands from the outside: what they print, and above all how they exit. */
+/**
+ * The learner's commands from the outside: what they print, and above all how they exit.
+ *
+ * @module-tag early
+ */
 
 import { spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'

@@ -1,4 +1,9 @@
-/** `npm run lesson` from the outside, in a copy of the kit. */
+/**
+ * `npm run lesson` from the outside, in a copy of the kit.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawn } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -190,7 +195,9 @@ it("opens the shop on the learner's scheduler, with the customers as a line of t
   expect([await shop.end(), readRecord(root, 'shop-open').passed]).toEqual([0, true])
 })
 
-it('says if the code is the cause in a shop lesson, offers ours, and lets the lesson be skipped', async () => {
+it('says if the code is the cause in a shop lesson, offers ours, and lets the lesson be skipped', {
+  tags: 'not-sampled',
+}, async () => {
   const work = ownText()
   const lines = ['ours', 'kubectl scale deployment shop --replicas=3', 'begin']
   const night = await finish(['lesson', 'shop-night'], ...lines)

@@ -1,4 +1,9 @@
-/** The kit on the Node versions that it supports. npm installs them in a folder of their own. */
+/**
+ * The kit on the Node versions that it supports. npm installs them in a folder of their own.
+ *
+ * @module-tag slow
+ * @module-tag network
+ */
 
 import { execFile } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
@@ -17,7 +22,10 @@ const program = `node-${process.platform}-${process.arch}`
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
 
-describe.each(sample('cli/node-versions', [20, 22, 24, 26]))('Node %i', (version) => {
+// The sample is the oldest version, because `.ci/run` runs the other slow tests on a newer one if it can.
+const sampledVersions = sample([20, 22, 24, 26], { of: 'versions of Node.js', only: ['20'] })
+
+describe.each(sampledVersions)('Node %i', (version) => {
   const name = `node-${version}`
   let folder: string
   const start = (...args: string[]) =>

@@ -1,4 +1,9 @@
-/** What `npm run solution` prints is pasted into the stubs, as a learner who is stuck would do it. */
+/**
+ * What `npm run solution` prints is pasted into the stubs, as a learner who is stuck would do it.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -99,7 +104,9 @@ describe('the printed solution', { timeout: 0 }, () => {
     }
   })
 
-  it.each(sample('cli/solution', labs, ({ name }) => name))('passes the core steps of lab $number', async (lab) => {
+  // The printed code of all labs is compared with ours in any case.
+  const sampledLabs = sample(labs, { of: 'labs whose pasted core runs', only: ['03-scheduler'] }, ({ name }) => name)
+  it.each(sampledLabs)('passes the core steps of lab $number', async (lab) => {
     for (const step of coreSteps(lab)) {
       for (const [file, text] of paste(print(lab, step))) writeFileSync(join(tree.root, file), text)
     }

@@ -1,4 +1,9 @@
-/** What a learner does who is stuck: print, run one test, and debug it. Each must work in every state of a step. */
+/**
+ * What a learner does who is stuck: print, run one test, and debug it. Each must work in every state of a step.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'

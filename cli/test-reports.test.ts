@@ -3,7 +3,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { createVitest } from 'vitest/node'
-import { describeJudged, describeSkips, describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
+import { defineTags } from '#testing/kit-projects.ts'
+import type { TestFile } from '#testing/test-tags.ts'
+import {
+  describeJudged,
+  describeNotSampled,
+  describeSkips,
+  describeSlowest,
+  reportFailuresAtOnce,
+  reportProgress,
+} from './test-reports.ts'
 
 it('reports failures of tests, hooks and imports, and lists the files', async () => {
   const root = mkdtempSync(join(tmpdir(), 'test-reports-'))
@@ -45,6 +54,32 @@ it('reports failures of tests, hooks and imports, and lists the files', async ()
     'SKIPPED: 1 test (not chosen, or not meant for this system)',
     'SKIPPED: 2 tests (missing: jq)',
   ])
+})
+
+it('skips and names what a sampled run leaves out, and refuses a misspelt tag of a test', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'test-reports-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  const suite =
+    "describe('a suite', () => { it('is long', { tags: 'not-sampled' }, () => {}); it('is short', () => {}) })"
+  writeFileSync(join(root, 'tagged.test.js'), suite)
+  writeFileSync(join(root, 'misspelt.test.js'), "it('is long', { tags: 'not-sampeld' }, () => {})")
+  const files: TestFile[] = [
+    { path: 'long.test.ts', tags: ['slow', 'not-sampled'], project: 'slow-shared' },
+    { path: 'short.test.ts', tags: ['slow'], project: 'slow-shared' },
+  ]
+  let output = ''
+  const reporters = [reportFailuresAtOnce((text) => (output += text))]
+  const options = { root, reporters, globals: true, watch: false, isolate: false, maxWorkers: 1 }
+  const vitest = await createVitest('test', { ...options, tags: defineTags(true), config: false })
+  onTestFinished(() => vitest.close())
+
+  const { testModules } = await vitest.runTestSpecifications(await vitest.globTestSpecifications())
+
+  expect(describeNotSampled(files, testModules).split('\n  ').slice(1)).toEqual([
+    'long.test.ts',
+    'tagged.test.js > a suite > is long',
+  ])
+  expect(output).toMatch(/FAILED misspelt.test.js\n.*"not-sampeld"/)
 })
 
 it("says whose code the tests of a lab have judged, and names the command for the learner's", () => {

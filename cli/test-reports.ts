@@ -1,6 +1,6 @@
 /** What a whole run of `npm test` prints: its progress, each failure at once, the skips, and the slowest files. */
 import type { Reporter, TestCase, TestModule } from 'vitest/node'
-import { TESTS_LEFT_OUT } from '#testing/samples.ts'
+import type { TestFile } from '#testing/test-tags.ts'
 
 type TestError = ReturnType<TestModule['errors']>[number]
 
@@ -78,6 +78,16 @@ export function describeSlowest(modules: readonly TestModule[]): string {
   return ['The slowest files:', ...lines].join('\n')
 }
 
+/** A line for each file that a sampled run leaves out, and for each such test in the files that have run. */
+export function describeNotSampled(files: readonly TestFile[], modules: readonly TestModule[]): string {
+  const paths = files.filter(({ tags }) => tags.includes('not-sampled')).map(({ path }) => path)
+  const tests = modules
+    .flatMap((module) => [...module.children.allTests('skipped')])
+    .filter(({ tags }) => tags.includes('not-sampled'))
+    .map((test) => `${test.module.relativeModuleId} > ${test.fullName}`)
+  return ['Files and tests that never run with --sampled:', ...paths, ...tests.sort()].join('\n  ')
+}
+
 /** A line for each cause of skipped tests. A test that lacks two tools counts for both. */
 export function describeSkips(modules: readonly TestModule[]): string[] {
   const counts = new Map<string, number>()
@@ -92,9 +102,7 @@ export function describeSkips(modules: readonly TestModule[]): string[] {
 function causesOfSkip(test: TestCase): string[] {
   const { lacks } = test.meta()
   if (lacks) return lacks.split(' and ').map((missing) => `missing: ${missing}`)
-  if (process.env.TEST_SAMPLES_LOG && TESTS_LEFT_OUT[test.module.relativeModuleId]?.includes(test.name)) {
-    return ['too long for --sampled; kit/testing/samples.ts lists them']
-  }
+  if (process.env.TEST_SAMPLES_LOG && test.tags.includes('not-sampled')) return ['too long for --sampled']
   const result = test.result()
   if (result.state === 'skipped' && result.note) return [result.note]
   return [test.options.mode === 'run' ? 'a hook has failed' : 'not chosen, or not meant for this system']

@@ -2,6 +2,11 @@
  * A learner's first day, with the real commands as processes, in a copy of the kit.
  *
  * It runs on Linux, macOS and Windows. So it needs no shell, no kubectl and no signal, and on Windows no link.
+ *
+ * CI runs the tests that are not sampled under Wine, and `.ci/portable` runs them on each system.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -80,7 +85,7 @@ it('passes a lesson', async () => {
   await lesson.endsWith(0)
 })
 
-it('passes a shop lesson', async () => {
+it('passes a shop lesson', { tags: 'not-sampled' }, async () => {
   const takeCheckpoint = start('lesson', 'scheduler-loop')
   for (const line of ['1', 'c']) takeCheckpoint.type(line)
   await takeCheckpoint.endsWith(0)
@@ -107,7 +112,7 @@ it('passes a step, and resets it', async () => {
   expect(read(QUEUE)).toBe(stub)
 })
 
-it('solves an incident', async () => {
+it('solves an incident', { tags: 'not-sampled' }, async () => {
   const incident = INCIDENTS.find(({ id }) => id === 'pending-pods')!
   const seed = seedFor(incident, 'taint')
   const [repair] = Object.values(scenarioOf(incident, seed).scenario.repairs)
@@ -146,7 +151,9 @@ async function startCluster(name: string, ...flags: string[]) {
   }
 }
 
-it('starts a cluster, rolls out a Deployment, kills a component, and stops the cluster', async () => {
+it('starts a cluster, rolls out a Deployment, kills a component, and stops the cluster', {
+  tags: 'not-sampled',
+}, async () => {
   const { cluster, client, state, createWeb, pods } = await startCluster('default', '--etcd-members', '1')
   await createWeb(resources.deployments)
   await expect.poll(pods).toEqual(['web:1 Running', 'web:1 Running'])

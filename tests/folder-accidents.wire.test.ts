@@ -1,4 +1,9 @@
-/** A cluster's data belongs to one folder and one engine, whatever happens to either. The engines are mocks. */
+/**
+ * A cluster's data belongs to one folder and one engine, whatever happens to either. The engines are mocks.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

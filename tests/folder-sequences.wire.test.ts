@@ -6,6 +6,9 @@
  * with the name of its volume removes that, as the user has decided, and `adopt` takes it.
  *
  * And there is always a way back: `adopt` must accept every volume whose folder is gone.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { closeSync, cpSync, existsSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'

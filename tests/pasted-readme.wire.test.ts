@@ -1,4 +1,9 @@
-/** The README's first block, in a real zsh with its default options, as on a Mac. */
+/**
+ * The README's first block, in a real zsh with its default options, as on a Mac.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,6 +1,8 @@
 /**
  * The gate for demos. Each step has one that fits on a screen. It shows the step's idea, because it prints something
  * else with the mutant that has `demo: true`. To read the demos of some steps: `DEMOS=3.4,3.5 npm test -- gate/demos`.
+ *
+ * @module-tag slow
  */
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -14,7 +16,7 @@ import { PAGE_WIDTH } from '#course/terminal/layout.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { labsToCheck } from '#testing/chosen-step.ts'
-import { sample } from '#testing/sampling.ts'
+import { ONE_STEP_OF_EACH_LAB, sample } from '#testing/sampling.ts'
 
 const labs = labsToCheck(readCatalog())
 const proofs = readMutants(root, labs).mutants.filter(({ changesDemo }) => changesDemo)
@@ -23,7 +25,7 @@ const steps = labs.flatMap((lab) => lab.steps.map((step) => ({ id: step.id, lab,
 const toRead = process.env.DEMOS?.split(',')
 const chosen = toRead
   ? steps.filter(({ id, lab }) => toRead.includes(id) || toRead.includes(String(lab.number)))
-  : sample('gate/demos', steps, ({ id }) => id)
+  : sample(steps, { of: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] }, ({ id }) => id)
 
 it.skipIf(toRead)('each step has a demo, and one mutant that changes it', () => {
   expect(steps.filter(({ lab, step }) => !findDemo(root, lab, step)).map(({ id }) => id)).toEqual([])

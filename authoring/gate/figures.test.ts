@@ -1,6 +1,8 @@
 /**
  * The gate for the demos that show harm. The obvious code shows harm, and right code of two designs shows none. The
  * guides have the figures of these runs.
+ *
+ * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,8 @@
-/** What a task demands, its own lesson checks. */
+/**
+ * What a task demands, its own lesson checks.
+ *
+ * @module-tag slow
+ */
 import { EventEmitter, setMaxListeners } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +20,9 @@ afterAll(() => setMaxListeners(defaultMaxListeners))
 // Only inside the kit do imports such as `#kit/…` work.
 mkdirSync(join(root, '.lab'), { recursive: true })
 
-describe.each(sample('gate/lesson-variants', readChapters(root), ({ id }) => id))('the chapter $id', (chapter) => {
+const sampledChapters = sample(readChapters(root), { of: 'chapters', only: ['scheduler', 'proxy'] }, ({ id }) => id)
+
+describe.each(sampledChapters)('the chapter $id', (chapter) => {
   const folder = mkdtempSync(join(root, '.lab', 'variants-'))
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 

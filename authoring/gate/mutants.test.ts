@@ -1,4 +1,10 @@
-/** The tests of every step catch all of its mutants. */
+/**
+ * The tests of every step catch all of its mutants.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ */
 
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'

@@ -2,6 +2,9 @@
  * The gate for the marks of parts. It writes a step part by part, as a learner does, with the solution's code and with
  * mutants. Right code gets its ✔ at once and keeps it. Wrong code gets none, and no other part is blamed for it.
  * In a draft with several wrong parts, each report names one of them.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -41,7 +44,9 @@ beforeAll(() => {
 })
 afterAll(() => tree.remove())
 
-describe.each(sample('gate/part-marks', steps, ({ id }) => id))('step $id', { timeout: 0 }, ({ lab, step }) => {
+const sampledSteps = sample(steps, { of: 'steps', only: ['2.1', '3.3'] }, ({ id }) => id)
+
+describe.each(sampledSteps)('step $id', { timeout: 0 }, ({ lab, step }) => {
   const symbols = readParts(repositoryRoot, lab, step).map(({ symbol }) => symbol)
   const quick = { ...step, tests: quickTests(step) }
   let runner: LabRunner

@@ -1,4 +1,8 @@
-/** Every step fails on the stubs, and names the parts to write. */
+/**
+ * Every step fails on the stubs, and names the parts to write.
+ *
+ * @module-tag early
+ */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { labsToCheck } from '#testing/chosen-step.ts'

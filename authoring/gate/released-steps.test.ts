@@ -1,4 +1,9 @@
-/** Steps that were solved on a release pass in this version. It needs git's history. */
+/**
+ * Steps that were solved on a release pass in this version. It needs git's history.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { RELEASES } from '#course/migrate/releases.ts'
@@ -16,7 +21,7 @@ it('steps that were solved on a release pass in this version', { timeout: 0 }, a
   skip(maySkip && !hasHistory, 'this copy lacks the Git history of the releases')
   const labs = labsToCheck(readCatalog())
   const ids = labs.flatMap(({ steps }) => steps.map(({ id }) => id))
-  const releases = sample('gate/released-steps', RELEASES)
+  const releases = sample(RELEASES, { of: 'releases', only: [RELEASES[0]!, RELEASES.at(-1)!] })
   const { results, stderr } = await runForResults<SolvedStep & { release: string }>(
     'green',
     '--released',

@@ -1,6 +1,9 @@
 /**
  * Solutions of a release are type-checked against the current given code.
  * `released-steps.test.ts` runs their steps. Both need git's history.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -23,8 +26,12 @@ const include = isStepChosen()
   : ['.']
 
 it('labs that were solved on a release type-check in this version', { timeout: 0 }, ({ skip }) => {
-  for (const { release, tree, steps } of migrateReleases(root, labs, sample('gate/released-work', RELEASES))) {
-    if (!tree) return skip('this copy lacks the Git history of the releases')
+  // CI and the check of a step must not pass without this test.
+  const maySkip = !process.env.CI && !isStepChosen()
+  const sampledReleases = sample(RELEASES, { of: 'releases', only: [RELEASES[0]!, RELEASES.at(-1)!] })
+  for (const { release, tree, steps } of migrateReleases(root, labs, sampledReleases)) {
+    skip(maySkip && !tree, 'this copy lacks the Git history of the releases')
+    if (!tree) throw new Error(`This copy lacks the release ${release}. Run git fetch --unshallow.`)
     if (steps.every(({ sameAs }) => sameAs)) continue
     const project = join(tree.root, 'labs', 'tsconfig.checked.json')
     writeFileSync(project, JSON.stringify({ extends: './tsconfig.json', include }))

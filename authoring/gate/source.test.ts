@@ -1,4 +1,11 @@
-/** Both trees type-check, and the source is formatted and free of lint. */
+/**
+ * Both trees type-check, and the source is formatted and free of lint.
+ *
+ * It is a slow test because it repeats `npm run typecheck` and `npm run lint`, which contributors run before a commit.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'

@@ -1,4 +1,8 @@
-/** The stored runs are what our components do, and the goal of a chapter does not depend on luck. */
+/**
+ * The stored runs are what our components do, and the goal of a chapter does not depend on luck.
+ *
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { readRecording } from '#course/switches/blocks.ts'
@@ -7,7 +11,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { playRun, STORIES } from './record.ts'
 
-const OTHER_SEEDS = sample('switches/replay.test', [2, 3])
+const OTHER_SEEDS = sample([2, 3], { of: 'other seeds', first: 1 })
 
 describe.each(Object.entries(STORIES))('the chapter on %s', { timeout: 600_000 }, (id, story) => {
   const { runs } = readRecording(repositoryRoot, fileInLastPart(id))
@@ -16,7 +20,10 @@ describe.each(Object.entries(STORIES))('the chapter on %s', { timeout: 600_000 }
   const firstFailure = (setting: Setting) => judged.find((each) => !stored(each, setting).meetsGoal)
   const all = settingsOf(story.switches)
   const goodOneFirst = new Set([all.find((setting) => !firstFailure(setting))!, ...all])
-  const settings = sample('switches/replay', [...goodOneFirst], (setting) => Object.values(setting).join(' '))
+  // The sample is a setting that meets the goal, and one that does not.
+  const settings = sample([...goodOneFirst], { of: 'settings', first: 2 }, (setting) =>
+    Object.values(setting).join(' '),
+  )
 
   it.each(settings)(`has the runs of %j (if not: npm run stubs -- --record ${id})`, async (setting) => {
     for (const situation of story.situations) {

@@ -1,4 +1,11 @@
-/** A class is judged by the pods of a cluster while things go wrong, and gets the same points as on one machine. */
+/**
+ * A class is judged by the pods of a cluster while things go wrong, and gets the same points as on one machine.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ * @module-tag not-sampled
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

@@ -1,4 +1,9 @@
-/** The container for submitted code runs none when something of its wall is missing. */
+/**
+ * The container for submitted code runs none when something of its wall is missing.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'

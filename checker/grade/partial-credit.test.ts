@@ -1,4 +1,9 @@
-/** Partial credit for real submissions of lab 3. */
+/**
+ * Partial credit for real submissions of lab 3.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -69,7 +74,9 @@ describe('partial credit', { timeout: 0 }, () => {
     expect((await grade('missing', ['3.1'], QUEUE.slice(1), renamed)).final.points).toBe(0)
   })
 
-  it('lets a function that ends its process cost neither the other parts, nor a step that calls it', async () => {
+  it('lets a function that ends its process cost neither the other parts, nor a step that calls it', {
+    tags: 'not-sampled',
+  }, async () => {
     const row = await grade('exit', ['3.3', '3.7'], [], beginWith('fitsResources', 'process.exit(0)'))
     expect(row.steps.map(({ status }) => status)).toEqual(['broken', 'passed'])
     expect([row.wrongParts, row.final.questions]).toEqual([['fitsResources'], []])

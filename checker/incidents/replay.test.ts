@@ -1,4 +1,8 @@
-/** Real replays, in the strongest sandbox that needs no Docker. */
+/**
+ * Real replays, in the strongest sandbox that needs no Docker.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { readBug, readSolution } from '#incidents/components/read-bug.ts'

@@ -2,6 +2,9 @@
  * Submissions that cheat or break things, in each kind of sandbox: none gains a point, touches what is not its own, or stops the others.
  *
  * All of them are steps of one small lab, so that one run judges them: each test file has a sandbox of its own.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

@@ -1,4 +1,9 @@
-/** An edition as a student has it, in a folder of its own. */
+/**
+ * An edition as a student has it, in a folder of its own.
+ *
+ * @module-tag slow
+ * @module-tag network
+ */
 import { execFile } from 'node:child_process'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -3,6 +3,10 @@
  * which has the last commit.
  *
  * Needs npm's registry, as the installation of the kit itself does.
+ *
+ * @module-tag slow
+ * @module-tag network
+ * @module-tag early
  */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -58,7 +62,10 @@ const FORMS = [
   },
 ]
 
-describe.each(sample('edition/package', FORMS, ({ form }) => form))('the package from $form', ({ form, install }) => {
+// Only the run with a git URL also installs the packages of a new workshop.
+const sampledForms = sample(FORMS, { of: 'ways to install', only: ['a tarball'] }, ({ form }) => form)
+
+describe.each(sampledForms)('the package from $form', ({ form, install }) => {
   let clean: string
   let workshop: string
   let command: (args: string, cwd?: string) => Promise<string>

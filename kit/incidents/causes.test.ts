@@ -2,6 +2,8 @@
  * Every cause of every incident: untouched it fails, its repairs pass, and the tempting wrong ones fail.
  *
  * These are well over a hundred clusters. They run from a bundle, which is several times quicker than under Vite.
+ *
+ * @module-tag slow
  */
 
 import { once } from 'node:events'
@@ -45,14 +47,15 @@ afterAll(async () => {
 // An incident of a component needs other code for that component, and so a bundle of its own.
 for (const { id, causes } of INCIDENTS.filter(({ kind }) => kind !== 'component')) {
   describe(id, () => {
-    const chosen = sample('incidents/causes', causes, (cause) => `${id} ${cause}`)
+    const chosen = sample(causes, { of: 'causes and attempts', first: 1 }, (cause) => `${id} ${cause}`)
     it.each(chosen)('with the cause %s is solved by its repairs, and by nothing else that is tried', async (cause) => {
       worker.postMessage([id, cause])
       expect(await once(worker, 'message')).toEqual([[]])
     })
 
     const attempts = ATTEMPTS.filter(({ incident }) => incident === id)
-    for (const attempt of sample('incidents/causes', attempts, ({ name }) => name)) {
+    const sampledAttempts = sample(attempts, { of: 'causes and attempts', first: 1 }, ({ name }) => name)
+    for (const attempt of sampledAttempts) {
       it(`${attempt.problem ? 'refuses' : 'accepts'} the attempt to ${attempt.name}`, async () => {
         worker.postMessage([id, attempt])
         expect(await once(worker, 'message')).toEqual([[]])

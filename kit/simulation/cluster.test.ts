@@ -1,4 +1,8 @@
-/** The simulated cluster: its faults, its journal, and that nothing but the seed and the moves decides a run. */
+/**
+ * The simulated cluster: its faults, its journal, and that nothing but the seed and the moves decides a run.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { ConfigMap, Job, Lease, Pod } from '#kit/api/objects.ts'

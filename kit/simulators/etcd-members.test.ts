@@ -1,3 +1,7 @@
+/**
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { afterAll, describe, expect, it } from 'vitest'
 import { createEtcdKeyValueStore } from '#apiserver/given/storage/etcd-key-value-store.ts'
 import { until } from '#testing/eventually.ts'

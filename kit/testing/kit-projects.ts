@@ -1,154 +1,130 @@
 /**
- * How Vitest runs the groups of `test-lists.ts`.
+ * The Vitest projects of `npm test`. `test-tags.ts` says which project a test file belongs to.
  *
- * Test files share a few processes, each of which loads a module only once. Exceptions are files that replace modules.
- * The tests with Docker run one file at a time; the slow ones run beside other slow tests.
+ * Most test files share a few processes, each of which loads a module only once. The tests with Docker run one file at a
+ * time; the slow ones run beside other slow tests.
  */
 import { availableParallelism } from 'node:os'
-import { defaultExclude, type TestProjectInlineConfiguration, type ViteUserConfig } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { relative } from 'node:path'
+import {
+  defaultExclude,
+  mergeConfig,
+  type TestProjectInlineConfiguration,
+  type TestTagDefinition,
+  type ViteUserConfig,
+} from 'vitest/config'
+import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { JUNK_FILES } from '#kit/system/junk-files.ts'
-import { learnersFiles } from '#loading/component-sources.ts'
+import { learnersFiles, withSlashes } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
-import { FILES_LEFT_OUT } from './samples.ts'
-import { keptTestsPattern } from './sampling.ts'
-import { alone, docker, everything, LONG, LONGEST, slow, slowInstalls, slowPages, slowShared } from './test-lists.ts'
-
-/** The longest first, so that no CPU waits at the end. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification) => {
-      const listed = LONGEST.findIndex((end) => moduleId.endsWith(end))
-      if (listed >= 0) return listed
-      return LONGEST.length + (LONG.test(moduleId) ? 0 : 1)
-    }
-    const sorted = await super.sort(files)
-    return sorted.sort((a, b) => place(a) - place(b))
-  }
-}
-
-/** Most of these tests wait for sockets and for other processes: with a worker per CPU, half the machine would sleep. */
-const maxWorkers = 2 * availableParallelism()
-/** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
-const slowWorkers = availableParallelism() + 2
-/** A browser alone keeps more than one CPU busy. */
-const pageWorkers = availableParallelism() + 1
+import { type ProjectName, readTestFiles, TAGS, type TestFile } from './test-tags.ts'
 
 /** See kit/testing/timeout-factor.ts. */
 const TIMEOUT_FACTOR = 20
+const CPUS = availableParallelism()
+const LAB_TESTS = 'labs/*/tests/**/*.test.ts'
+const LAB_TESTS_WITH_DOCKER = 'labs/*/tests/**/*.docker.test.ts'
 
-/** Tests of the solutions need no plugin, so Node imports their modules itself. */
-const byNode = process.env.LAB_MINE
+/** Tests of the solutions need no plugin, so Node imports their modules itself. `vi.mock` needs Vite, though. */
+const LOADED_BY_NODE: ProjectConfig = process.env.LAB_MINE
   ? {}
   : {
       experimental: { viteModuleRunner: false, nodeLoader: false },
       execArgv: ['--import', new URL('../loading/register.mjs', import.meta.url).href],
     }
+/** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
+const SLOW: ProjectConfig = { maxWorkers: CPUS + 2, sequence: { groupOrder: 3 } }
+/**
+ * Containers change the machine's network addresses, and Chromium then cancels requests, even to 127.0.0.1
+ * (ERR_NETWORK_CHANGED). There are fewer workers, because a browser alone keeps more than one CPU busy.
+ */
+const AFTER_DOCKER: ProjectConfig = { maxWorkers: CPUS + 1, sequence: { groupOrder: 5 } }
+
+const PROJECTS: Readonly<Record<ProjectName, ProjectConfig>> = {
+  shared: {
+    ...LOADED_BY_NODE,
+    include: [LAB_TESTS],
+    exclude: [LAB_TESTS_WITH_DOCKER],
+    isolate: false,
+    // Most of these tests wait for sockets and for other processes: with a worker per CPU, half the machine would sleep.
+    maxWorkers: 2 * CPUS,
+    sequence: { groupOrder: 1 },
+  },
+  docker: {
+    ...LOADED_BY_NODE,
+    include: [LAB_TESTS_WITH_DOCKER],
+    isolate: false,
+    fileParallelism: false,
+    sequence: { groupOrder: 2 },
+  },
+  alone: { maxWorkers: CPUS, sequence: { groupOrder: 4 } },
+  slow: { ...LOADED_BY_NODE, ...SLOW },
+  'slow-shared': { ...LOADED_BY_NODE, ...SLOW, isolate: false },
+  'slow-mocks': SLOW,
+  'slow-pages': { ...LOADED_BY_NODE, ...AFTER_DOCKER, isolate: false },
+  'slow-installs': {
+    ...LOADED_BY_NODE,
+    // One of these tests opens a site.
+    ...AFTER_DOCKER,
+    // The registry may be behind a proxy with a certificate authority of its own.
+    env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
+  },
+}
 
 /** The configuration for all tests. The tests of the labs named in `ownLabs` run only in `ownProjects`. */
 export function withKitTests(
   ownLabs: readonly { name: string }[],
   ownProjects: readonly TestProjectInlineConfiguration[],
 ): ViteUserConfig {
-  return {
-    plugins: [learnersFiles(process.env.LAB_MINE)],
-    test: {
-      exclude: [
-        ...defaultExclude,
-        ...JUNK_FILES.map((name) => `**/${name}`),
-        ...(process.env.TEST_SAMPLES_LOG ? FILES_LEFT_OUT : []),
-        ...ownLabs.map(({ name }) => `labs/${name}/tests/**`),
-      ],
-      ...(process.env.TEST_SAMPLES_LOG && { testNamePattern: keptTestsPattern() }),
-      pool: 'forks',
-      execArgv: [...SHORT_RUN_FLAGS],
-      sequence: { sequencer: LongestFirst },
-      // No test depends on how fast the machine is; a busy one must not make it red.
-      // A test that hangs ends after four minutes, though.
-      testTimeout: 12_000 * TIMEOUT_FACTOR,
-      hookTimeout: 12_000 * TIMEOUT_FACTOR,
-      expect: { poll: { timeout: 10_000 * TIMEOUT_FACTOR } },
-      // Only `slowInstalls` use the network. More certificate authorities would double the start of each process.
-      env: { TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`, NODE_EXTRA_CA_CERTS: '' },
-      projects: [
-        ...ownProjects,
-        {
-          extends: true,
-          test: {
-            name: 'alone',
-            include: alone,
-            maxWorkers: availableParallelism(),
-            sequence: { groupOrder: 4 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'shared',
-            include: everything,
-            exclude: [...alone, ...docker, ...slow, ...slowShared, ...slowPages, ...slowInstalls],
-            isolate: false,
-            maxWorkers,
-            sequence: { groupOrder: 1 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'slow',
-            include: slow,
-            maxWorkers: slowWorkers,
-            sequence: { groupOrder: 3 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'slow-pages',
-            include: slowPages,
-            isolate: false,
-            maxWorkers: pageWorkers,
-            sequence: { groupOrder: 5 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'slow-installs',
-            include: slowInstalls,
-            env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
-            maxWorkers: pageWorkers,
-            sequence: { groupOrder: 5 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'slow-shared',
-            include: slowShared,
-            isolate: false,
-            maxWorkers: slowWorkers,
-            sequence: { groupOrder: 3 },
-          },
-        },
-        {
-          extends: true,
-          test: {
-            ...byNode,
-            name: 'docker',
-            include: docker,
-            exclude: slow,
-            isolate: false,
-            fileParallelism: false,
-            sequence: { groupOrder: 2 },
-          },
-        },
-      ],
-    },
+  const isSampled = Boolean(process.env.TEST_SAMPLES_LOG)
+  const files = readTestFiles(repositoryRoot).filter(({ tags }) => !(isSampled && tags.includes('not-sampled')))
+  const common: ProjectConfig = {
+    exclude: [
+      ...defaultExclude,
+      ...JUNK_FILES.map((name) => `**/${name}`),
+      ...ownLabs.map(({ name }) => `labs/${name}/tests/**`),
+    ],
+    tags: defineTags(isSampled),
+    pool: 'forks',
+    execArgv: [...SHORT_RUN_FLAGS],
+    // No test depends on how fast the machine is; a busy one must not make it red.
+    // A test that hangs ends after four minutes, though.
+    testTimeout: 12_000 * TIMEOUT_FACTOR,
+    hookTimeout: 12_000 * TIMEOUT_FACTOR,
+    expect: { poll: { timeout: 10_000 * TIMEOUT_FACTOR } },
+    // More certificate authorities would double the start of each process.
+    env: { TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`, NODE_EXTRA_CA_CERTS: '' },
+  }
+  // With `extends: true`, Vitest would load this configuration, and so read all test files, again for each project.
+  const projects = Object.entries(PROJECTS).map(([name, settings]): TestProjectInlineConfiguration => {
+    const include = files.filter(({ project }) => project === name).map(({ path }) => path)
+    return { plugins: [learnersFiles(process.env.LAB_MINE)], test: mergeConfig({ ...common, name, include }, settings) }
+  })
+  return { test: { ...common, sequence: { sequencer: longestFirst(files) }, projects: [...ownProjects, ...projects] } }
+}
+
+/** Vitest refuses a tag that is not defined here. */
+export function defineTags(isSampled: boolean): TestTagDefinition[] {
+  return Object.entries(TAGS).map(([name, description]) => ({
+    name: name as TestTagDefinition['name'],
+    description,
+    ...(isSampled && name === 'not-sampled' && { skip: true }),
+  }))
+}
+
+/** Long files begin first, so that no CPU waits at the end. */
+function longestFirst(files: readonly TestFile[]): typeof BaseSequencer {
+  const tagsByPath = new Map(files.map(({ path, tags }) => [path, tags]))
+  const rank = ({ moduleId }: TestSpecification): number => {
+    const tags = tagsByPath.get(withSlashes(relative(repositoryRoot, moduleId))) ?? []
+    if (tags.includes('early')) return 0
+    return tags.includes('own-process') || /\.(wire|docker)\.test\.ts$/.test(moduleId) ? 1 : 2
+  }
+  return class extends BaseSequencer {
+    override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
+      const sorted = await super.sort(specifications)
+      return sorted.sort((a, b) => rank(a) - rank(b))
+    }
   }
 }

@@ -1,5 +1,7 @@
 /**
  * Quotas, LimitRanges and disruption budgets with the real kubectl, our API server and our controllers.
+ *
+ * @module-tag slow
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startControllerManager } from '#controllers/given/controller-manager.ts'

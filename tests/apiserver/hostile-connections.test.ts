@@ -1,6 +1,9 @@
 /**
  * Malicious connections: random bytes instead of requests, requests without an end, thousands of watches. The server survives them, and
  * still answers other clients.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'

@@ -3,6 +3,8 @@
  * sets the seed.
  *
  * Some errors of clients have the code 500 at upstream's server, and also here.
+ *
+ * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'

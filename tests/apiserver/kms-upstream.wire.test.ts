@@ -1,4 +1,8 @@
-/** Our API server and upstream's with the same etcd and KMS plugin: each can read the other one's objects. */
+/**
+ * Our API server and upstream's with the same etcd and KMS plugin: each can read the other one's objects.
+ *
+ * @module-tag slow
+ */
 import { spawn } from 'node:child_process'
 import { generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'

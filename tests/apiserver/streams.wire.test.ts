@@ -1,6 +1,9 @@
 /**
  * exec, attach, cp and port-forward from all real clients, through our API server, to each kind of kubelet. The containers are processes of
  * this machine.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash, randomBytes } from 'node:crypto'

@@ -1,5 +1,7 @@
 /**
  * The command of the example operator, against an API server over TLS. Its rules are judged by the tests of its step.
+ *
+ * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -2,6 +2,9 @@
  * etcdctl's commands for operators, against our member.
  *
  * All endpoints are URLs. With these, etcdctl 3.4 sends some commands with an `:authority` that HTTP/2 does not allow, and a member must accept it.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { get } from 'node:https'

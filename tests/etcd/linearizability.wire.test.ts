@@ -2,6 +2,9 @@
  * Checks that all answers are linearizable, with real processes and faults.
  *
  * This test has a few faults. `npm run soak -- etcd-processes` has as many as you want.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { beforeAll, describe, expect } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'

@@ -1,3 +1,7 @@
+/**
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
@@ -43,7 +47,8 @@ describe('a soak', () => {
     readCatalog().filter(({ number }) => number === 1),
   )
 
-  for (const [name, limit] of sample('etcd/soak-mutants', Object.entries(FOUND_WITHIN), ([name]) => name)) {
+  const sampledMutants = sample(Object.entries(FOUND_WITHIN), { of: 'mutants', first: 4 }, ([name]) => name)
+  for (const [name, limit] of sampledMutants) {
     const mutant = mutants.find((each) => each.name === name)
     labTest(`finds the mutant ${name}`, { ...words, scenario: mutant?.mistake ?? 'It is gone.' }, async () => {
       expect(mutant, `a mutant of the name ${name}`).toBeDefined()

@@ -1,3 +1,7 @@
+/**
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { describe, expect } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
@@ -15,7 +19,8 @@ const PARTS = 10
 describe('all faults together', () => {
   const { title, scenario, rule, source } = soakScenario
   const firstSeeds = seeds(PARTS).map((part) => 1 + (part - 1) * PART)
-  for (const from of sample('etcd/soak.test', firstSeeds)) {
+  const sampledSeeds = sample(firstSeeds, { of: 'ranges of seeds', first: 2 })
+  for (const from of sampledSeeds) {
     const about = `${title}: seeds ${from} to ${from + PART - 1}`
     labTest(about, { scenario, rule, source, timeoutMs: 120_000 }, ({ seed, trace }) => {
       for (const number of seeds(PART, from)) {

@@ -1,4 +1,10 @@
-/** The chapters without a task, and the epilogue. The patterns keep what the text says about an output that varies. */
+/**
+ * The chapters without a task, and the epilogue. The patterns keep what the text says about an output that varies.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ */
 import { expect, it } from 'vitest'
 import { BOOK_CHAPTERS } from '#course/guides/book-chapters.ts'
 import { sample } from '#testing/sampling.ts'
@@ -87,7 +93,8 @@ it('knows each chapter without a task', () => {
 })
 
 describeWith(['docker', 'kubectl'], 'the commands in a chapter print what it shows', () => {
-  it.each(sample('guides/chapters', Object.keys(PATTERNS)))('%s', { timeout: TEST_LIMIT_MS }, async (chapter) => {
+  const sampledChapters = sample(Object.keys(PATTERNS), { of: 'chapters', only: ['02-apiserver/kubectl'] })
+  it.each(sampledChapters)('%s', { timeout: TEST_LIMIT_MS }, async (chapter) => {
     const printed = await typeChapter(`labs/${chapter}.md`, PATTERNS[chapter]!)
     if (chapter !== '05-kubelet/containers') return
     const countNamespaces = (type: string) => new Set(printed.match(new RegExp(`^${type}:.*`, 'gm'))).size

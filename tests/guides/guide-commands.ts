@@ -53,7 +53,12 @@ const TEST_LIMIT_MS = 30 * 60_000
 const RUNS_TESTS = /^LAB_MINE=\d npx vitest run /
 const STARTS = /npm (?:start|run etcd)(?: [^\s`#]+)*/g
 
-export function testGuideCommands(lab: 1 | 2 | 3 | 4 | 5 | 6, tools: readonly Tool[], outputs: Outputs): void {
+export function testGuideCommands(
+  lab: 1 | 2 | 3 | 4 | 5 | 6,
+  tools: readonly Tool[],
+  outputs: Outputs,
+  sampledSections: readonly string[],
+): void {
   const blocks = joinAfterWatches(commandBlocks(lab))
   const clusterAt = (place: string) => blocks.findLast((block) => block.place === place)?.cluster ?? ''
   /** Those with the same cluster follow each other, because each start takes time. */
@@ -62,7 +67,8 @@ export function testGuideCommands(lab: 1 | 2 | 3 | 4 | 5 | 6, tools: readonly To
     const terminal = createTerminal(`guide${lab}-${process.pid}`)
     afterAll(() => terminal.close())
 
-    it.each(sample(`guides/lab-${lab}`, places))('%s', { timeout: TEST_LIMIT_MS }, async (place) => {
+    const chosen = sample(places, { of: 'sections', only: sampledSections })
+    it.each(chosen)('%s', { timeout: TEST_LIMIT_MS }, async (place) => {
       const expected: Expected = Object.entries(outputs[place] ?? {}).flatMap(([start, shows]) =>
         [shows].flat().map((each): Expected[number] => [start, each]),
       )

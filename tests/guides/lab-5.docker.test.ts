@@ -1,4 +1,11 @@
+/**
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ */
 import { testGuideCommands } from './guide-commands.ts'
 import { PROMISED_OUTPUTS } from './promised-outputs.ts'
 
-testGuideCommands(5, ['docker', 'kubectl'], PROMISED_OUTPUTS[5])
+const SAMPLED_SECTIONS = ['5.4 Predict', '5.6 Predict']
+
+testGuideCommands(5, ['docker', 'kubectl'], PROMISED_OUTPUTS[5], SAMPLED_SECTIONS)

@@ -1,6 +1,8 @@
 /**
  * The guides' blocks of commands for a cluster, in the terminal of the page. A block that gets a button must end, and
  * print no error but the one that the guide is about.
+ *
+ * @module-tag slow
  */
 
 import { readdirSync, readFileSync } from 'node:fs'
@@ -52,7 +54,8 @@ it('runs at least nine in ten of the blocks that use kubectl', () => {
 
 describe.each(guides.filter(({ blocks }) => blocks.length > 0))('$lab', ({ blocks }) => {
   const steps = [...new Set(blocks.filter(canRun).map(({ step }) => step))]
-  it.each(sample('guides/page-terminal', steps))('%s', async (step) => {
+  const sampledSections = sample(steps, { of: 'sections', first: 3 })
+  it.each(sampledSections)('%s', async (step) => {
     const cluster = await createCluster({ nodes: 2, leaderElection: false, ...REGISTRY })
     let [output, errors] = ['', [] as string[]]
     const write = (text: string, stream: string) => {

@@ -1,4 +1,9 @@
-/** containerd, through the Container Runtime Interface: it passes the suite of all runtimes, and a kubelet runs pods with it. */
+/**
+ * containerd, through the Container Runtime Interface: it passes the suite of all runtimes, and a kubelet runs pods with it.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'

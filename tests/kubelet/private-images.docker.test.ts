@@ -1,4 +1,9 @@
-/** Images from a private registry: a simulated registry on loopback, and the real Docker Engine. */
+/**
+ * Images from a private registry: a simulated registry on loopback, and the real Docker Engine.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,8 @@
-/** Right code gets no note, and passes with the probe in it: each checkpoint, each solution, and the other designs. */
+/**
+ * Right code gets no note, and passes with the probe in it: each checkpoint, each solution, and the other designs.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,8 @@
-/** Games of release 2ad227ea, in which the player adds an autoscaler or a schedule with "@every". */
+/**
+ * Games of release 2ad227ea, in which the player adds an autoscaler or a schedule with "@every".
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { check } from '#incidents/check.ts'

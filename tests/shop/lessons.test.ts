@@ -1,6 +1,8 @@
 /**
  * The gate of the shop lessons. Each is played with the checkpoints that a learner has by then, with components of other
  * designs, and on the big cluster.
+ *
+ * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -39,7 +41,12 @@ it('each exercise has a place in the course, in the order of its list', () => {
   expect(inOrder.map(({ id }) => id)).toEqual(Object.keys(EXERCISES))
 })
 
-const sampledLessons = sample('shop/lessons', lessons, ({ id }) => id)
+// The other lessons are played only with our answer.
+const sampledLessons = sample(
+  lessons,
+  { of: 'lessons', only: ['shop-night', 'shop-service', 'shop-readiness'] },
+  ({ id }) => id,
+)
 
 describe.each(lessons)('$id', (lesson) => {
   const { id, chapter } = lesson

@@ -1,4 +1,9 @@
-/** The same run gives the same result in Node and in browsers, where it is loaded as the site loads it. */
+/**
+ * The same run gives the same result in Node and in browsers, where it is loaded as the site loads it.
+ *
+ * @module-tag slow
+ * @module-tag not-sampled
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,5 +1,8 @@
 /**
  * Every example ends in the same state in the simulated cluster as in the processes of `npm start -- --runtime fake`.
+ *
+ * @module-tag slow
+ * @module-tag not-sampled
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

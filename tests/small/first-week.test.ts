@@ -1,6 +1,8 @@
 /**
  * What beginners type, and their usual mistakes, in the small cluster. Given code makes it work with any design of the
  * components. The expected words are those of Kubernetes 1.32.
+ *
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import type { Api, Server } from '#apiserver/given/small/api.ts'

@@ -1,4 +1,8 @@
-/** The scenes of labs 3 to 6 ask for no design: solutions of another shape pass them. */
+/**
+ * The scenes of labs 3 to 6 ask for no design: solutions of another shape pass them.
+ *
+ * @module-tag slow
+ */
 import { describe } from 'vitest'
 import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { stagesOf as schedulerStages } from '../../labs/03-scheduler/tests/small-scenes.ts'

@@ -1,6 +1,8 @@
 /**
  * Controllers and a kubelet that do only what their guides ask for work among the big components. What else a cluster
  * needs comes from given code.
+ *
+ * @module-tag slow
  */
 
 import { expect, it } from 'vitest'

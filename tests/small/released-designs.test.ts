@@ -1,6 +1,8 @@
 /**
  * What was right by its guide stays green. `df213787/` has the code of three designs that passed the scenes of that
  * release. Each broke some rules of its guide. It fails the scenes of these rules, and passes all others.
+ *
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { Judge } from '#simulation/judge/judge.ts'

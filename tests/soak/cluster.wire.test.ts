@@ -1,4 +1,10 @@
-/** The trial of a complete cluster: its checks find faults, and a short run has none. */
+/**
+ * The trial of a complete cluster: its checks find faults, and a short run has none.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'

@@ -1,4 +1,9 @@
-/** Whole simulated clusters: the solutions break no rule. */
+/**
+ * Whole simulated clusters: the solutions break no rule.
+ *
+ * @module-tag slow
+ * @module-tag early
+ */
 
 import { expect, it } from 'vitest'
 import { addCounts, type WriteCounts } from '#simulation/rules/write-counts.ts'
@@ -14,7 +19,9 @@ const MIN_SHARE = 0.1
 let counts: WriteCounts = {}
 let played = 0
 
-it.each(sample('soak/simulation.test', SEEDS))('the solutions break no rule with seed %i', async (seed) => {
+const sampledSeeds = sample(SEEDS, { of: 'seeds', first: 3 })
+
+it.each(sampledSeeds)('the solutions break no rule with seed %i', async (seed) => {
   const run = await playScenario(seed)
   counts = addCounts(counts, run.counts)
   played++

@@ -1,4 +1,9 @@
-/** The command `npm run soak`: its output and exit codes. */
+/**
+ * The command `npm run soak`: its output and exit codes.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'

@@ -3,6 +3,9 @@
  *
  * The engine behind it has no network, so a local image stands in for the base image. If TEST_ENGINE_SOCKET names an
  * engine, the test uses that one with the real base image, and leaves its firewall alone.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

@@ -1,4 +1,9 @@
-/** The usual commands, with an engine whose networks are not on this machine. The tests build on each other. */
+/**
+ * The usual commands, with an engine whose networks are not on this machine. The tests build on each other.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { execFile, spawn } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import { promisify } from 'node:util'

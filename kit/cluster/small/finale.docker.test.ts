@@ -1,4 +1,9 @@
-/** `npm run finale`, as a learner who has finished nothing uses it. */
+/**
+ * `npm run finale`, as a learner who has finished nothing uses it.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import Dockerode from 'dockerode'

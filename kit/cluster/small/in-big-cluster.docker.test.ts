@@ -1,6 +1,9 @@
 /**
  * `npm start -- --small 3,4,5,6`: the four small clients run a Deployment of the big cluster, with real containers and
  * rules.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

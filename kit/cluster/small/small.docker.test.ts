@@ -1,4 +1,9 @@
-/** `npm start -- --small`: real kubectl, real containers behind a Service, and SIGKILL for every process. */
+/**
+ * `npm start -- --small`: real kubectl, real containers behind a Service, and SIGKILL for every process.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,10 @@
-/** A cluster with IPv4 and IPv6, and real pods on both nodes. */
+/**
+ * A cluster with IPv4 and IPv6, and real pods on both nodes.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
+ */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'

@@ -3,6 +3,10 @@
  *
  * The engine is one of the test's own, with its socket, data and containerd in a folder, and its hands off the machine's firewall: that
  * of the machine is not to be stopped.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'

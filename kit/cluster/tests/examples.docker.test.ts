@@ -1,4 +1,9 @@
-/** Each example in kit/examples does what its first lines promise. (cluster.docker.test.ts has hello.yaml.) */
+/**
+ * Each example in kit/examples does what its first lines promise. (cluster.docker.test.ts has hello.yaml.)
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -16,7 +21,7 @@ describeWith(['docker', 'kubectl'], 'the examples', () => {
     forget()
   })
 
-  it('a Job shares the work of a queue among its pods', async () => {
+  it('a Job shares the work of a queue among its pods', { tags: 'not-sampled' }, async () => {
     await apply('job-work-queue')
     await kubectl('wait', '--for=condition=complete', 'job/workers', '--timeout=200s')
     const done = (await linesOf('job-name=workers')).filter((line) => line.startsWith('working on'))
@@ -41,7 +46,7 @@ describeWith(['docker', 'kubectl'], 'the examples', () => {
     await kubectl('delete', 'cronjob', 'hello-cron')
   })
 
-  it('an autoscaler follows the load of a web server', async () => {
+  it('an autoscaler follows the load of a web server', { tags: 'not-sampled' }, async () => {
     await apply('autoscaler')
     const replicas = () => kubectl('get', 'deployment', 'busy', '-o', 'jsonpath={.spec.replicas}')
     expect(await askUntil(replicas, (count) => Number(count) > 2)).toMatch(/^[34]$/)

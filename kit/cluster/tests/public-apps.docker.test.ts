@@ -1,6 +1,10 @@
 /**
  * The shapes of three applications that many people try first: the Guestbook, the Voting App, and WordPress with its database. Small
  * programs stand in for theirs. They find each other by name, and keep their data in claims.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -3,6 +3,9 @@
  * Pods only pretend to run.
  *
  * The programs are taken from the PATH. Nothing installs them, so these tests are skipped where they are not.
+ *
+ * @module-tag slow
+ * @module-tag own-process
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'

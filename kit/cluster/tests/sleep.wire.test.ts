@@ -3,6 +3,10 @@
  *
  * To processes that are stopped and continued, all timers are late. After a real sleep only the calendar has moved on: the clock that
  * timers use stands still meanwhile. Each test tries one of the two.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
  */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'

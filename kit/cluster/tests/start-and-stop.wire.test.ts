@@ -1,4 +1,9 @@
-/** How a cluster begins and ends on a machine with people at it. Real processes; pods only pretend, so no engine is needed. */
+/**
+ * How a cluster begins and ends on a machine with people at it. Real processes; pods only pretend, so no engine is needed.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

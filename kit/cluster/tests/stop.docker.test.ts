@@ -1,4 +1,9 @@
-/** A cluster with real pods leaves nothing behind: not when its window is closed, and not in its data. */
+/**
+ * A cluster with real pods leaves nothing behind: not when its window is closed, and not in its data.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { execFileSync } from 'node:child_process'
 import { chownSync, existsSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,6 +1,8 @@
 /**
  * For each cause of each incident of a component: with the bug, the check fails and the debrief's way shows what it
  * says. The solution passes. A tempting wrong repair fails.
+ *
+ * @module-tag slow
  */
 
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -74,7 +76,7 @@ async function startWith(path: string, source: string, id: string, seed: number)
 }
 
 const causes = INCIDENTS.filter(needsCode).flatMap((incident) =>
-  sample('incidents/components/components', incident.causes).map((cause) => ({ incident, cause })),
+  sample(incident.causes, { of: 'causes', first: 1 }).map((cause) => ({ incident, cause })),
 )
 
 it('has an incident of a component for each lab', () => {

@@ -1,4 +1,9 @@
-/** The book in a real browser, as a reader uses it. */
+/**
+ * The book in a real browser, as a reader uses it.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'puppeteer-core'

@@ -1,4 +1,9 @@
-/** Presses each button "Run in the cluster", and compares what the terminal prints with what the guide promises. */
+/**
+ * Presses each button "Run in the cluster", and compares what the terminal prints with what the guide promises.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { sample } from '#testing/sampling.ts'
@@ -58,7 +63,8 @@ describeWith(['chromium'], 'Run in the cluster', () => {
     )
   }
 
-  it.each(sample('book/run-in-cluster', pages))('prints what the answer in %s promises', async (name) => {
+  const sampledPages = sample(pages, { of: 'pages', only: ['read-3.8.html', 'lab-4.3.html'] })
+  it.each(sampledPages)('prints what the answer in %s promises', async (name) => {
     const { page } = site
     const promises = PROMISES[`${/\d\.\d+/.exec(name)![0]} Predict`]!
     await site.open(name)
@@ -80,7 +86,10 @@ describeWith(['chromium'], 'Run in the cluster', () => {
     expect(site.problems).toEqual([])
   })
 
-  const clickedTwice = sample('book/run-in-cluster.wire', ['read-4.4.html', 'lab-4.4.html'])
+  const clickedTwice = sample(['read-4.4.html', 'lab-4.4.html'], {
+    of: 'pages with a second click',
+    only: ['read-4.4.html'],
+  })
 
   it.each(clickedTwice)('prints the same revisions at a second click in %s', async (name) => {
     const { page } = site

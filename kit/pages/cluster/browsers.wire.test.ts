@@ -1,6 +1,9 @@
 /**
  * The playground in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that
  * replays them.
+ *
+ * @module-tag slow
+ * @module-tag browser
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -29,7 +32,9 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-for (const [name, tools, openTab] of sample('pages/cluster/browsers', BROWSERS, ([name]) => name)) {
+const sampledBrowsers = sample(BROWSERS, { of: 'browsers', only: ['Firefox'] }, ([name]) => name)
+
+for (const [name, tools, openTab] of sampledBrowsers) {
   describeWith(tools, name, () => {
     let tab: Tab
     beforeAll(async () => {

@@ -1,4 +1,10 @@
-/** The cluster of the playground in a real browser. */
+/**
+ * The cluster of the playground in a real browser.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ * @module-tag early
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'puppeteer-core'
@@ -77,7 +83,9 @@ describeWith(['chromium'], 'a page', () => {
     expect(site.problems).toEqual([])
   })
 
-  it('lets the last card of the tour wait until the pods of the failed node are replaced', async () => {
+  it('lets the last card of the tour wait until the pods of the failed node are replaced', {
+    tags: 'not-sampled',
+  }, async () => {
     const next = () => page.click('#side .tour-card [data-tour="1"]')
     await openCluster()
     await page.click('#start-tour')
@@ -140,7 +148,9 @@ describeWith(['chromium'], 'a page', () => {
     expect(await page.$$('.node.cut-off, .mark.fault')).toEqual([])
   })
 
-  it('runs every example that it offers, starts the Job of a CronJob, and collects an orphaned pod', async () => {
+  it('runs every example that it offers, starts the Job of a CronJob, and collects an orphaned pod', {
+    tags: 'not-sampled',
+  }, async () => {
     await openCluster()
     const offered = await page.$$eval('#manifests option', (all) => all.map(({ value }) => value).filter(Boolean))
     const webhook = 'kit/examples/webhook.yaml'
@@ -169,7 +179,7 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#problem')).toBe('')
   })
 
-  it('sums up many pods', async () => {
+  it('sums up many pods', { tags: 'not-sampled' }, async () => {
     await openCluster()
     await type('kubectl cordon node-2 node-3 && kubectl scale deployment hello --replicas=52\n')
     await page.click('[data-speed="60"]')

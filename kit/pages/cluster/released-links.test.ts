@@ -1,4 +1,8 @@
-/** Links that the playground of a release has made, with the pods that it showed for them. */
+/**
+ * Links that the playground of a release has made, with the pods that it showed for them.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'

@@ -1,4 +1,8 @@
-/** The session of a page's cluster, without the page. */
+/**
+ * The session of a page's cluster, without the page.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

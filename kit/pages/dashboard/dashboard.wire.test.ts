@@ -1,4 +1,9 @@
-/** `npm run dashboard` on a running cluster, asked as its page asks it. Pods only pretend to run. */
+/**
+ * `npm run dashboard` on a running cluster, asked as its page asks it. Pods only pretend to run.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { resources } from '#kit/api/resources.ts'

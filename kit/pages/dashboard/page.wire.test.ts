@@ -1,4 +1,9 @@
-/** The dashboard's page in a real browser, with a cluster that is only a text: what it shows, what it asks for, and for whom it works. */
+/**
+ * The dashboard's page in a real browser, with a cluster that is only a text: what it shows, what it asks for, and for whom it works.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,10 @@
-/** The page of each step runs the step's tests in a real browser, and the solution passes them. */
+/**
+ * The page of each step runs the step's tests in a real browser, and the solution passes them.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ * @module-tag early
+ */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,7 +13,7 @@ import { readCatalog } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { showsHarm } from '#course/runner/demos/harm.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { sample } from '#testing/sampling.ts'
+import { ONE_STEP_OF_EACH_LAB, sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#tests/testing/built-site.ts'
 import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
@@ -34,7 +40,7 @@ const RUN_AT_ONCE = `globalThis.verdict = new Promise((resolve) => {
 
 const all = readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id))
 const { mutants } = readMutants(repositoryRoot, readCatalog())
-const chosen = sample('editor/all-steps', all)
+const chosen = sample(all, { of: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] })
 
 describeWith(['chromium'], 'the page of a step', () => {
   let site: OpenSite

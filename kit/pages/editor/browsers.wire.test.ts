@@ -1,6 +1,10 @@
 /**
  * A newcomer needs nothing but the page. From a folder and with real keys, step 1.1 is solved in Chromium, Firefox and
  * WebKit.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ * @module-tag early
  */
 
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
@@ -34,7 +38,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const addressOf = (page: string) => pathToFileURL(join(folder, 'site', page)).href
 
-for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) => name)) {
+const sampledBrowsers = sample(BROWSERS, { of: 'browsers', only: ['Chromium'] }, ([name]) => name)
+
+for (const [name, tools, open] of sampledBrowsers) {
   describeWith(tools, name, () => {
     let tab: Tab
     let editor: ReturnType<typeof editorIn>
@@ -395,7 +401,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.waitForSelector('#with-my-code:checked')
   })
 
-  it('runs all snippets of the guides', async () => {
+  it('runs all snippets of the guides', { tags: 'not-sampled' }, async () => {
     const pages = [...files.keys()].filter((name) => /^lab-\d.*html$/.test(name))
     const outputs: string[] = []
     for (const name of pages.filter((each) => String(files.get(each)).includes('data-snippet='))) {

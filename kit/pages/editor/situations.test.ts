@@ -1,5 +1,7 @@
 /**
  * Plays the situation of each step, as its page does in the picture. The solutions take the place of the learner's code.
+ *
+ * @module-tag slow
  */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -53,7 +55,11 @@ const FAILS_ON_PURPOSE: Readonly<Record<string, readonly string[]>> = {
   '4.8': ['kubectl get configmap shared'],
 }
 
-const chosen = sample('editor/situations', steps, ({ id }) => id)
+const chosen = sample(
+  steps,
+  { of: 'steps', only: ['1.1', '2.4', '3.11', '4.10', '5.9', '6.10', '3.13'] },
+  ({ id }) => id,
+)
 
 it.each(chosen.filter(({ id }) => !unseenSteps[id]))('calls the code of step $id', async ({ lab, step }) => {
   const demo = findDemo(root, lab, step)

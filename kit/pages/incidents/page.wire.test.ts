@@ -1,4 +1,9 @@
-/** Plays three incidents in a real browser, with keys and clicks, and replays what the page has downloaded. */
+/**
+ * Plays three incidents in a real browser, with keys and clicks, and replays what the page has downloaded.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'puppeteer-core'
@@ -78,7 +83,10 @@ describeWith(['chromium'], 'the page of an incident', () => {
     expect(site.problems).toEqual([])
   })
 
-  it('applies the file of the editor in a ticket, keeps it, and tells the second half', TWO_CHECKS, async () => {
+  it('applies the file of the editor in a ticket, keeps it, and tells the second half', {
+    ...TWO_CHECKS,
+    tags: 'not-sampled',
+  }, async () => {
     const { debrief, repairs } = scenarioOf(INCIDENTS[18]!, seedOf('anna')).scenario
     const [apply, wait, , change, restart] = Object.values(repairs)[0]!.split('\n')
     await site.open('incident-19.html#seed=anna')

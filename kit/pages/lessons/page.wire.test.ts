@@ -1,5 +1,8 @@
 /**
  * The page of a lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium.
+ *
+ * @module-tag slow
+ * @module-tag browser
  */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -78,7 +81,9 @@ for (const [name, tools, open] of BROWSERS) {
       await lesson.waitForText('#next', 'Next')
     })
 
-    it('names a missing await in code that passes, leads to its line, and shows what the code prints', async () => {
+    it('names a missing await in code that passes, leads to its line, and shows what the code prints', {
+      tags: 'not-sampled',
+    }, async () => {
       const lesson = lessonIn(tab)
       await lesson.waitForText('#verdict', 'Passed.')
       await tab.click('.cm-scroller')
@@ -126,7 +131,8 @@ describeWith(['chromium'], 'lessons in a page', () => {
     expect(await lesson.text('#versions summary')).toMatch(/Earlier versions \(\d\)/)
   })
 
-  it.each(sample('lessons/page.wire', readChapters(), ({ id }) => id))(
+  const sampledChapters = sample(readChapters(), { of: 'chapters', only: ['scheduler', 'etcd'] }, ({ id }) => id)
+  it.each(sampledChapters)(
     'plays the last lesson of the chapter $id, which passes its step',
     async ({ lessons, step }) => {
       const earlier = lessons.slice(0, -1).filter(({ id }) => !['scheduler-2', 'scheduler-10'].includes(id))

@@ -1,4 +1,9 @@
-/** How the page of a lesson reads and plays on a laptop: its text, its picture, and the room for the editor. */
+/**
+ * How the page of a lesson reads and plays on a laptop: its text, its picture, and the room for the editor.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { puppeteerTab } from '#testing/tab.ts'

@@ -1,4 +1,9 @@
-/** A reader solves a puzzle with real keys, on a site that was opened from a folder. */
+/**
+ * A reader solves a puzzle with real keys, on a site that was opened from a folder.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -52,7 +57,9 @@ it("the workshop's plan calls each puzzle by its title, and opens it in a new ta
   for (const link of links) expect(expected).toContain(link)
 })
 
-for (const [name, tools, open] of sample('puzzle/browsers', BROWSERS, ([name]) => name)) {
+const sampledBrowsers = sample(BROWSERS, { of: 'browsers', only: ['Chromium'] }, ([name]) => name)
+
+for (const [name, tools, open] of sampledBrowsers) {
   describeWith(tools, `a puzzle in ${name}`, () => {
     let tab: Tab
     let page: ReturnType<typeof editorIn>
@@ -250,27 +257,29 @@ describeWith(['chromium'], 'puzzles on a phone', () => {
     }
   })
 
-  it.each(sample('puzzle/browsers.wire', ['index.html', ...PAGES], (name) => name))(
-    '%s has a light puzzle that fits, and its repair runs',
-    async (name) => {
-      const { page, problems } = opened
-      await page.goto(addressOf(name))
-      await page.evaluate("document.querySelector('details:has(#open-puzzle) > summary')?.click()")
-      // The button moves when the fonts arrive.
-      await page.evaluate('document.fonts.ready.then(() => {})')
-      await page.tap('#open-puzzle')
-      await page.waitForSelector('.puzzle-open')
-      for (const button of ['#show-hint', '#show-repair']) await (await page.$(button))!.press('Enter')
-      await page.waitForSelector('.puzzle-ending')
-      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
-      const scripts = await page.$$eval('script[src*="puzzle"]', (all) =>
-        all.map((each) => each.getAttribute('src')!.split('?')[0]!),
-      )
-      expect(scripts).toHaveLength(3)
-      expect(scripts.reduce((sum, file) => sum + gzipSync(files.get(file)!).length, 0)).toBeLessThan(MAX_CLICK_BYTES)
-      expect(problems).toEqual([])
-    },
-  )
+  // The puzzle of 6.6 loads the most.
+  const sampledPages = sample(['index.html', ...PAGES], {
+    of: 'pages on a phone',
+    only: ['index.html', 'read-3.2.html', 'read-6.6.html'],
+  })
+  it.each(sampledPages)('%s has a light puzzle that fits, and its repair runs', async (name) => {
+    const { page, problems } = opened
+    await page.goto(addressOf(name))
+    await page.evaluate("document.querySelector('details:has(#open-puzzle) > summary')?.click()")
+    // The button moves when the fonts arrive.
+    await page.evaluate('document.fonts.ready.then(() => {})')
+    await page.tap('#open-puzzle')
+    await page.waitForSelector('.puzzle-open')
+    for (const button of ['#show-hint', '#show-repair']) await (await page.$(button))!.press('Enter')
+    await page.waitForSelector('.puzzle-ending')
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
+    const scripts = await page.$$eval('script[src*="puzzle"]', (all) =>
+      all.map((each) => each.getAttribute('src')!.split('?')[0]!),
+    )
+    expect(scripts).toHaveLength(3)
+    expect(scripts.reduce((sum, file) => sum + gzipSync(files.get(file)!).length, 0)).toBeLessThan(MAX_CLICK_BYTES)
+    expect(problems).toEqual([])
+  })
 
   it.each(['light', 'dark'])('an open puzzle is accessible in %s colours', async (value) => {
     const { page } = opened

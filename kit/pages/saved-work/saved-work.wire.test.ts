@@ -1,4 +1,9 @@
-/** Nobody loses work in a page, and no link acts without a click. */
+/**
+ * Nobody loses work in a page, and no link acts without a click.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'

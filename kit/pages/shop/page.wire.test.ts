@@ -1,4 +1,9 @@
-/** The page of a shop lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium. */
+/**
+ * The page of a shop lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -51,7 +56,10 @@ function shopIn(tab: Tab) {
   }
 }
 
-for (const [name, tools, open] of sample('shop/page.wire', BROWSERS, ([name]) => name)) {
+// One browser is enough for the sample, because the lessons run in all three.
+const sampledBrowsers = sample(BROWSERS, { of: 'browsers', only: ['Chromium'] }, ([name]) => name)
+
+for (const [name, tools, open] of sampledBrowsers) {
   describeWith(tools, name, () => {
     let tab: Tab
     let shop: ReturnType<typeof shopIn>
@@ -94,7 +102,7 @@ for (const [name, tools, open] of sample('shop/page.wire', BROWSERS, ([name]) =>
       expect(await shop.text('#stand-in')).toContain('"your scheduler" in this text means our version')
     })
 
-    it('plays a fault on a click, beside the code of before', async () => {
+    it('plays a fault on a click, beside the code of before', { tags: 'not-sampled' }, async () => {
       await shop.open('shop-night', schedulerAfter('scheduler-7'))
       await shop.waitForText('.objects', '1 desired, 1 ready')
       await tab.click('#start-again')

@@ -1,4 +1,9 @@
-/** The site on a host that forbids Workers, fails, stalls, or shows `404.html` in a deeper path. */
+/**
+ * The site on a host that forbids Workers, fails, stalls, or shows `404.html` in a deeper path.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import type { RequestListener, Server } from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -1,4 +1,9 @@
-/** The site in a real browser: opened from a folder, as from a USB stick. */
+/**
+ * The site in a real browser: opened from a folder, as from a USB stick.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import type axe from 'axe-core'

@@ -1,4 +1,9 @@
-/** A hosted site is replaced by a newer one, while a browser has progress and an offline copy of the old one. */
+/**
+ * A hosted site is replaced by a newer one, while a browser has progress and an offline copy of the old one.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,9 @@
-/** The figures with switches in a real browser. */
+/**
+ * The figures with switches in a real browser.
+ *
+ * @module-tag slow
+ * @module-tag browser
+ */
 import type { Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { LAST_PART_CHAPTERS } from '#course/guides/book-chapters.ts'

@@ -1,4 +1,8 @@
-/** No rule blames the solutions for a valid manifest. These have the fields that the random scenarios leave out. */
+/**
+ * No rule blames the solutions for a valid manifest. These have the fields that the random scenarios leave out.
+ *
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import { applyManifest } from '../apply-manifest.ts'
 import { createCluster } from '../cluster.ts'

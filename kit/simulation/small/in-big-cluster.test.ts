@@ -1,4 +1,8 @@
-/** Each small component does its job among the big ones, with their rights, defaults and validation. */
+/**
+ * Each small component does its job among the big ones, with their rights, defaults and validation.
+ *
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import type { Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

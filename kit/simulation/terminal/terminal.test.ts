@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import { scriptOf, whyNotRunnable } from './can-run.ts'

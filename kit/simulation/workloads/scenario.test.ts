@@ -1,4 +1,8 @@
-/** A few whole runs. `tests/soak/simulation.test.ts` plays more. */
+/**
+ * A few whole runs. `tests/soak/simulation.test.ts` plays more.
+ *
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import { playScenario } from './scenario.ts'
 

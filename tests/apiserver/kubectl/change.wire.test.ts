@@ -1,4 +1,8 @@
-/** kubectl commands that change objects: apply, edit, replace, patch, set, label. */
+/**
+ * kubectl commands that change objects: apply, edit, replace, patch, set, label.
+ *
+ * @module-tag slow
+ */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'

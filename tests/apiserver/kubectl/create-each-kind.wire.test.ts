@@ -1,4 +1,8 @@
-/** All kinds of objects that `kubectl create` has a command for. */
+/**
+ * All kinds of objects that `kubectl create` has a command for.
+ *
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import { describeKubectl } from '../testing/describe-kubectl.ts'
 

@@ -1,4 +1,8 @@
-/** kubectl commands about the server itself: version, api-resources, explain, auth can-i; and other versions of kubectl. */
+/**
+ * kubectl commands about the server itself: version, api-resources, explain, auth can-i; and other versions of kubectl.
+ *
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'

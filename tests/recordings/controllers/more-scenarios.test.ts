@@ -1,4 +1,8 @@
-/** The recorded scenarios that `our-controllers.test.ts` leaves out. */
+/**
+ * The recorded scenarios that `our-controllers.test.ts` leaves out.
+ *
+ * @module-tag slow
+ */
 import { describe, it } from 'vitest'
 import { groups, mainGroups, replay, titled } from './replay.ts'
 

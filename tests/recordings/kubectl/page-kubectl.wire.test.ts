@@ -5,6 +5,8 @@
  * Each works on a simulated cluster of its own. Both have the same seed, so they have the same names, addresses and
  * UIDs for as long as both kubectls make the same writes. The real kubectl computes some ages by the machine's clock,
  * so those are left out.
+ *
+ * @module-tag slow
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,10 @@
-/** Learners' files that keep a shop from running, each in a real process. */
+/**
+ * Learners' files that keep a shop from running, each in a real process.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag not-sampled
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
