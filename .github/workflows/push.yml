@@ -93,24 +93,6 @@ jobs:
       - run: npm test -- --quick host/desktop.docker
         env:
           TEST_ENGINE_SOCKET: /run/docker.sock
-  # The whole `npm test`, as CONTRIBUTING.md asks for it. The site does not wait for this job.
-  whole-test:
-    if: github.event_name == 'pull_request' && github.event.repository.has_pages
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 24
-          cache: npm
-      - uses: azure/setup-kubectl@v5
-        with:
-          version: v1.32.4
-      - run: npm ci --ignore-scripts
-      - run: sudo apt-get update && sudo apt-get install --yes busybox-static nftables
-      # Ubuntu lacks some of Debian's packages. With CI=false, their tests are skipped here, and only Nightly runs them.
-      - run: sudo env CI=false "PATH=$PATH" npm test
   build:
     needs: linux
     if: >-

@@ -1,17 +1,23 @@
-# Runs all tests each night, with every sweep whole. The image has no micromamba, so the test under Wine is skipped.
+# Runs `.ci/run` for each pull request. Each night, and if started by hand, it runs all tests, with every sweep whole.
+# The image has no micromamba, so the test under Wine is skipped. The site does not wait for this workflow.
 #
 # The tests want root and Debian's packages: on Ubuntu, chromium is a snap, and there is no firefox-esr. So they run in
 # a Debian container, in which `npm test` starts a Docker engine of its own. The key `container` of a job cannot do
 # this, because it hands the runner's engine to the container, and that engine would not find the container's files.
-name: Nightly
+name: CI
 on:
+  pull_request:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
 permissions:
   contents: read
+# A new commit in a pull request ends the run for the previous one.
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  all:
+  tests:
     # As in push.yml: not in a learner's own repository.
     if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
@@ -31,11 +37,12 @@ jobs:
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       # The checkout is copied, because git refuses a folder of another user. The engines get volumes, because an
       # overlay file system cannot lie on another one.
-      - name: Run all tests
+      - name: Run the tests
         env:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
+          SCOPE: ${{ github.event_name == 'pull_request' && '--sampled' || '--all' }}
         run: >-
           docker run --rm --init --privileged
           --volume /var/lib/docker --volume /var/lib/containerd --volume /tmp
           --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
-          node:24-bookworm bash -c 'cp -r /checkout /kit && /kit/.ci/run --all'
+          node:24-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $SCOPE"
