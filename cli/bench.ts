@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { apiserver } from '#tests/bench/apiserver.ts'
-import { type Benchmark, type Outcome, runBenchmark } from '#tests/bench/benchmark.ts'
+import { type Benchmark, type BenchmarkResult, runBenchmark } from '#tests/bench/benchmark.ts'
 import { cluster, pods } from '#tests/bench/cluster.ts'
 import { etcd } from '#tests/bench/etcd.ts'
 import { http2 } from '#tests/bench/http2.ts'
@@ -66,7 +66,7 @@ await runCommand(async (args) => {
   await removeLeftovers()
   // On standard error, so that the page can be piped.
   const line = createProgressLine(process.stderr)
-  const outcomes: Outcome[] = []
+  const outcomes: BenchmarkResult[] = []
   for (const benchmark of selected) {
     const progress = (what: string) => {
       if (process.stderr.isTTY) line.show(`${benchmark.name}: ${what}`)

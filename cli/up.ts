@@ -56,7 +56,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
-import { explainThrown, failureOf, findingsOf, type Outcome, sayHowToUse } from './up/messages.ts'
+import { explainThrown, failureOf, findingsOf, type StartupResult, sayHowToUse } from './up/messages.ts'
 import { followOwnErrors } from './up/own-errors.ts'
 
 const FOLLOW_EVERY_MS = 200
@@ -97,7 +97,7 @@ async function bootHere(flags: UpFlags): Promise<number> {
   // Already during the boot, which such an error may hold up for minutes.
   if (flags.mine) setInterval(followOwnErrors(cluster.directory, console.error), FOLLOW_EVERY_MS).unref()
   let failure: string | undefined
-  let findings: Omit<Outcome, 'tookMs'> = { limits: [], faults: [] }
+  let findings: Omit<StartupResult, 'tookMs'> = { limits: [], faults: [] }
   try {
     // Ctrl-C does not wait for a boot that is under way.
     const result = await Promise.race([bootWithProgress(cluster, flags), interruption.exitCode.then(() => undefined)])

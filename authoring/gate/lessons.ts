@@ -5,10 +5,10 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { countNewLines } from '#course/lessons/changed-lines.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
-import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
+import { type AnswerChoice, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
 import { type ChapterCode, codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
-import { type Box, type Chip, isWire, type Part } from '#course/lessons/picture.ts'
+import { type Box, type Chip, isWire, type PictureElement } from '#course/lessons/picture.ts'
 import {
   type ChapterProgram,
   type Component,
@@ -38,7 +38,7 @@ const MAX_WORDS = 300
 const SEEDS_TO_BREAK = 20
 const MAX_BLIND_SHARE = 0.45
 /** Ways to choose without reading. Each gives an answer a score, and takes the highest. */
-const BLIND_RULES: Readonly<Record<string, (answer: Answer, at: number) => number>> = {
+const BLIND_RULES: Readonly<Record<string, (answer: AnswerChoice, at: number) => number>> = {
   first: (_, at) => -at,
   last: (_, at) => at,
   shortest: ({ text }) => -text.length,
@@ -177,14 +177,14 @@ function checkLimits(lesson: Lesson, newLines: number, words: number): string[] 
 }
 
 /** All boxes and chips. */
-function piecesOf(parts: readonly Part[]): (Box | Chip)[] {
+function piecesOf(parts: readonly PictureElement[]): (Box | Chip)[] {
   return parts.flatMap((part): readonly (Box | Chip)[] =>
     isWire(part) ? (part.messages ?? []) : [part, ...(part.chips ?? []), ...piecesOf(part.boxes ?? [])],
   )
 }
 
 /** On one of them, or on something inside. */
-function hasRedMark(pieces: readonly (Part | Chip)[]): boolean {
+function hasRedMark(pieces: readonly (PictureElement | Chip)[]): boolean {
   return JSON.stringify(pieces, ['state', 'boxes', 'chips', 'messages']).includes('"state":"wrong"')
 }
 

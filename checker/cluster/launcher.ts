@@ -15,7 +15,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { PROGRAM } from '../judge/rpc/program-name.ts'
 import { activityOf } from '../judge/sandbox/activity.ts'
 import { listenTo } from '../judge/sandbox/output.ts'
-import { type Answer, CODE_MEMORY_BYTES, LAUNCHER, type Request } from '../judge/sandbox/pod-isolation.ts'
+import { CODE_MEMORY_BYTES, LAUNCHER, type LauncherMessage, type Request } from '../judge/sandbox/pod-isolation.ts'
 import { LIMITS, MEMORY_FLAG, type SandboxEnd } from '../judge/sandbox/sandbox.ts'
 
 /** In the image. An empty folder lies over it here. */
@@ -43,7 +43,7 @@ createServer({ allowHalfOpen: true }, (socket) => void serve(socket)).listen(LAU
 process.on('SIGTERM', () => process.exit(0))
 
 async function serve(socket: Socket): Promise<void> {
-  const tell = (answer: Answer) => socket.writable && socket.write(`${JSON.stringify(answer)}\n`)
+  const tell = (answer: LauncherMessage) => socket.writable && socket.write(`${JSON.stringify(answer)}\n`)
   socket.on('error', () => {})
   const lines = createInterface({ input: socket })
   const [line] = (await once(lines, 'line')) as [string]
@@ -59,7 +59,7 @@ async function serve(socket: Socket): Promise<void> {
 async function run(
   { program, pipes }: NonNullable<Request>,
   socket: Socket,
-  tell: (answer: Answer) => void,
+  tell: (answer: LauncherMessage) => void,
 ): Promise<SandboxEnd> {
   const user = randomInt(FIRST_USER, LAST_USER)
   const as = { uid: user, gid: user, cwd: '/', env: {} }

@@ -19,9 +19,9 @@ export interface Results {
   readonly debrief: { readonly debrief: string }
 }
 
-export type Outcome = { readonly result: Results[keyof Results] } | { readonly failure: string }
+export type TaskResult = { readonly result: Results[keyof Results] } | { readonly failure: string }
 
-const tell = (outcome: Outcome) => new Promise((resolve) => process.send!(outcome, undefined, undefined, resolve))
+const tell = (outcome: TaskResult) => new Promise((resolve) => process.send!(outcome, undefined, undefined, resolve))
 /** The command that waits for the outcome is gone. */
 const giveUp = () => process.exit(1)
 

@@ -9,7 +9,7 @@ import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { ownPlaces } from '#loading/plugins/own-places.mjs'
 import { smallDockerClient } from '#loading/plugins/small-docker-client.mjs'
 import { FOLDER, PROGRAMS, placesOf, SERVER_LOG } from './places.ts'
-import type { Outcome, Results, Task } from './program.ts'
+import type { Results, Task, TaskResult } from './program.ts'
 
 /** Far longer than the replay of the longest incident takes. */
 const TIMEOUT_MS = 10 * 60_000
@@ -38,7 +38,7 @@ export async function runProgram<Do extends keyof Results>(
   process.once('SIGINT', interrupt)
   const timeoutMs = task.code && task.moves.length === 0 ? TIMEOUT_WITH_CODE_MS : TIMEOUT_MS
   let timer: NodeJS.Timeout | undefined
-  const outcome = await new Promise<Outcome>((resolve) => {
+  const outcome = await new Promise<TaskResult>((resolve) => {
     timer = setTimeout(resolve, timeoutMs, {
       failure: `it took more than ${timeoutMs / 60_000} minutes. Is there an endless loop?`,
     })

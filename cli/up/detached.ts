@@ -6,11 +6,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { openSync } from 'node:fs'
 import { type Interruption, leaveAtOnce } from './interruption.ts'
-import type { Outcome } from './messages.ts'
+import type { StartupResult } from './messages.ts'
 
 /** What a detached cluster tells the process that started it. */
 export type DetachedReport =
-  | { readonly ready: true; readonly outcome: Outcome }
+  | { readonly ready: true; readonly outcome: StartupResult }
   /** Why there is no cluster, for people to read. */
   | { readonly ready: false; readonly failure: string }
 

@@ -14,7 +14,7 @@ import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
 import { shellWord, useKubeconfig } from '../user-shell.mjs'
 
-export interface Outcome {
+export interface StartupResult {
   readonly tookMs: number
   /** What does not work although all nodes are ready, each with what to do. */
   readonly limits: readonly string[]
@@ -22,7 +22,7 @@ export interface Outcome {
   readonly faults: readonly string[]
 }
 
-export function findingsOf(result: BootResult & { ready: true }): Pick<Outcome, 'limits' | 'faults'> {
+export function findingsOf(result: BootResult & { ready: true }): Pick<StartupResult, 'limits' | 'faults'> {
   const { podCheck, exiting } = result
   const faults = [...exiting.values()].map(({ cause, remedy }) => `${cause}\n${remedy}`)
   const limits = [...result.limits]
@@ -47,7 +47,7 @@ function componentToKill(mine: string | undefined): string {
   return COMPONENTS[lab - 1]!
 }
 
-export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: Outcome): void {
+export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: StartupResult): void {
   const { tookMs, limits, faults } = outcome
   const name = nameFlag(flags.name)
   const service = isAllSmall(flags.small) ? 'web' : 'hello'

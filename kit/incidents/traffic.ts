@@ -9,10 +9,10 @@ import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Fetch } from '#simulation/fetch.ts'
 import type { Reply } from '#simulation/images/pretend-image.ts'
 
-export type Answer = ReturnType<Fetch>
+export type RouteResponse = ReturnType<Fetch>
 
 /** Customers ask for a URL such as "http://storefront.shop/" from inside the cluster, or find their own way. */
-export type Route = RouteOptions & ({ readonly url: string } | { send(cluster: SimulatedCluster): Answer })
+export type Route = RouteOptions & ({ readonly url: string } | { send(cluster: SimulatedCluster): RouteResponse })
 
 interface RouteOptions {
   /** What the customers want: "orders". */
@@ -98,7 +98,7 @@ export class Traffic {
     })
   }
 
-  #send(url: string, count: number): Answer {
+  #send(url: string, count: number): RouteResponse {
     const node = this.#nextNode()
     return node ? this.#cluster.send({ node }, url, { count }) : { status: 0, body: 'no machine answers' }
   }

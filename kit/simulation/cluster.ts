@@ -29,7 +29,7 @@ import type { ComponentError } from './logs.ts'
 import { GATEWAY, type SimulatedNode } from './machine.ts'
 import type { Fault, Move, MoveResult, Request, Response } from './moves.ts'
 import { copy, type Link } from './network.ts'
-import { type ClusterOptions, Parts } from './parts.ts'
+import { type ClusterOptions, ClusterWiring } from './parts.ts'
 import { Process } from './process.ts'
 import type { Refusal } from './refusals.ts'
 
@@ -41,18 +41,18 @@ const BUILT_IN_PLURALS = new Set(Object.values(resources).map(({ plural }) => pl
 
 /** Resolves when the cluster is ready, or has had 30 simulated seconds for it. */
 export async function createCluster(options: ClusterOptions = {}): Promise<SimulatedCluster> {
-  const parts = new Parts(options)
+  const wiring = new ClusterWiring(options)
   const start = (programs: RegExp) => {
-    for (const component of parts.components) {
-      if (programs.test(component.status.program) && parts.choiceFor(component.status) !== 'down') component.start()
+    for (const component of wiring.components) {
+      if (programs.test(component.status.program) && wiring.choiceFor(component.status) !== 'down') component.start()
     }
   }
   start(/^(etcd|kube-apiserver)$/)
-  await parts.loop.run(TIMEOUT_MS, () => parts.server !== undefined)
+  await wiring.loop.run(TIMEOUT_MS, () => wiring.server !== undefined)
   start(/./)
-  const cluster = new SimulatedCluster(parts)
-  if (!parts.isSmall) publishDns(parts)
-  await parts.loop.run(TIMEOUT_MS, () => cluster.isReady)
+  const cluster = new SimulatedCluster(wiring)
+  if (!wiring.isSmall) publishDns(wiring)
+  await wiring.loop.run(TIMEOUT_MS, () => cluster.isReady)
   return cluster
 }
 
@@ -71,7 +71,7 @@ export class SimulatedCluster {
   readonly fetch: (from: Client, url: string) => ReturnType<Fetch>
   /** An HTTP request that pretend images log and count. It changes the run, so call it only from timers of `clock`. */
   readonly send: Fetch
-  readonly #parts: Parts
+  readonly #wiring: ClusterWiring
   readonly #faults: Faults
   readonly #user: { readonly link: Link; readonly process: Process }
   readonly #moves: Move[] = []
@@ -79,20 +79,20 @@ export class SimulatedCluster {
   /** Moves are played one after the other. */
   #last: Promise<unknown> = Promise.resolve()
 
-  constructor(parts: Parts) {
-    const process = new Process(parts.loop, parts.logs.logOf('user'))
-    const link = parts.linkFor('user', IDENTITIES.admin, true)
-    this.#parts = parts
-    this.#faults = new Faults(parts)
+  constructor(wiring: ClusterWiring) {
+    const process = new Process(wiring.loop, wiring.logs.logOf('user'))
+    const link = wiring.linkFor('user', IDENTITIES.admin, true)
+    this.#wiring = wiring
+    this.#faults = new Faults(wiring)
     this.#user = { link, process }
-    this.seed = parts.seed
+    this.seed = wiring.seed
     this.clock = process.clock
-    this.journal = parts.journal
-    this.nodes = parts.machines
-    this.errors = parts.logs.errors
-    this.connect = createConnect(parts)
-    this.fetch = createFetch(parts, 'looks')
-    this.send = parts.send
+    this.journal = wiring.journal
+    this.nodes = wiring.machines
+    this.errors = wiring.logs.errors
+    this.connect = createConnect(wiring)
+    this.fetch = createFetch(wiring, 'looks')
+    this.send = wiring.send
     this.client = createRestClient({
       call: async <T>(call: ApiCall) => {
         const { code, object } = (await this.play({ type: 'request', ...call }))!
@@ -105,7 +105,7 @@ export class SimulatedCluster {
   }
 
   get elapsedMs(): number {
-    return this.#parts.loop.elapsedMs
+    return this.#wiring.loop.elapsedMs
   }
 
   /** All that was played. Waits that follow each other are one. */
@@ -114,36 +114,36 @@ export class SimulatedCluster {
   }
 
   get components(): readonly ComponentStatus[] {
-    return this.#parts.components.map(({ status }) => status)
+    return this.#wiring.components.map(({ status }) => status)
   }
 
   /** The names of the components that the option `components` has added, such as an operator. */
   get addedComponents(): readonly string[] {
-    return this.#parts.addedComponents
+    return this.#wiring.addedComponents
   }
 
   /** The requests that the API server has refused at their last attempt. */
   get refusals(): readonly Refusal[] {
-    return this.#parts.refusals.all()
+    return this.#wiring.refusals.all()
   }
 
   get isSmall(): boolean {
-    return this.#parts.isSmall
+    return this.#wiring.isSmall
   }
 
   /** As the option of this name says. */
   get spreadsByDefault(): boolean {
-    return this.#parts.spreadsByDefault
+    return this.#wiring.spreadsByDefault
   }
 
   /** What the API server serves, for discovery and OpenAPI. */
   get kinds(): readonly KindRow[] {
-    return this.#parts.server?.kinds?.() ?? builtInKinds()
+    return this.#wiring.server?.kinds?.() ?? builtInKinds()
   }
 
   /** Whether pods can be created and run on every node. */
   get isReady(): boolean {
-    const { server, isSmall } = this.#parts
+    const { server, isSmall } = this.#wiring
     if (!server || !(isSmall || this.get(resources.serviceAccounts, 'default'))) return false
     const isReady = (node: Node | undefined) =>
       node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') &&
@@ -154,13 +154,13 @@ export class SimulatedCluster {
   /** What is stored now. It takes no time and is no move. Do not change the objects. */
   list<T = ApiObject>(resource: Resource, namespace?: string): Stored<T>[] {
     this.#demandServed(resource)
-    const all = [...this.#parts.journal.objectsOf(resource).values()]
+    const all = [...this.#wiring.journal.objectsOf(resource).values()]
     return (namespace ? all.filter(({ metadata }) => metadata.namespace === namespace) : all) as Stored<T>[]
   }
 
   get<T = ApiObject>(resource: Resource, name: string, namespace = 'default'): Stored<T> | undefined {
     this.#demandServed(resource)
-    return this.#parts.objects.get<T>(resource, name, namespace)
+    return this.#wiring.objects.get<T>(resource, name, namespace)
   }
 
   /** A watch of the administrator. It is no move, and changes nothing: it gets its events during moves. */
@@ -172,12 +172,12 @@ export class SimulatedCluster {
 
   /** The answer of the name server, unless it is down. It takes no time and is no move. */
   lookUp(question: Question): ZoneAnswer | undefined {
-    return this.#parts.zone?.answer(question)
+    return this.#wiring.zone?.answer(question)
   }
 
   /** The newest lines of a component's log. */
   logOf(component: string): readonly string[] {
-    return this.#parts.logs.linesOf(component)
+    return this.#wiring.logs.linesOf(component)
   }
 
   /**
@@ -185,7 +185,7 @@ export class SimulatedCluster {
    * resolved. Such a promise does not say whose it is, so call this only if nothing else runs in the process.
    */
   recordUnhandledRejections(): () => Promise<void> {
-    const record = (error: unknown) => this.#parts.logs.logOf('a component').error('unhandled rejection', error)
+    const record = (error: unknown) => this.#wiring.logs.logOf('a component').error('unhandled rejection', error)
     process.on('unhandledRejection', record)
     return async () => {
       // Node tells of them only between two rounds of its own event loop.
@@ -201,7 +201,7 @@ export class SimulatedCluster {
 
   /** Of the members of etcd that run. Empty with the quick store. */
   raftStatus(): ReadonlyMap<string, RaftStatus> {
-    return this.#parts.etcd.raftStatus()
+    return this.#wiring.etcd.raftStatus()
   }
 
   /**
@@ -220,7 +220,7 @@ export class SimulatedCluster {
       this.#moves.push(move)
       for (const listener of this.#faultListeners) listener(move)
       await begin()
-      await this.#parts.loop.run(0)
+      await this.#wiring.loop.run(0)
       return undefined
     })
   }
@@ -239,7 +239,7 @@ export class SimulatedCluster {
         throw new RangeError(`A wait needs a time from 0 ms, not ${timeoutMs}.`)
       const beganMs = this.elapsedMs
       try {
-        return await this.#parts.loop.run(timeoutMs, isDone)
+        return await this.#wiring.loop.run(timeoutMs, isDone)
       } finally {
         const last = this.#moves.at(-1)
         const ms = this.elapsedMs - beganMs
@@ -296,15 +296,15 @@ export class SimulatedCluster {
         response = failure(new StatusError(503, 'ServiceUnavailable', describeError(error)))
       },
     )
-    await this.#parts.loop.run(TIMEOUT_MS, () => response !== undefined)
+    await this.#wiring.loop.run(TIMEOUT_MS, () => response !== undefined)
     return response ?? failure(new StatusError(504, 'Timeout', 'the API server did not answer in time'))
   }
 }
 
 /** As `npm start` does it. A cluster that cannot store these is not ready either, and its logs say why. */
-function publishDns(parts: Parts): void {
-  const log = parts.logs.logOf('cluster-dns')
-  const client = parts.linkFor('cluster-dns', IDENTITIES.admin, true).clientFor(new Process(parts.loop, log))
+function publishDns(wiring: ClusterWiring): void {
+  const log = wiring.logs.logOf('cluster-dns')
+  const client = wiring.linkFor('cluster-dns', IDENTITIES.admin, true).clientFor(new Process(wiring.loop, log))
   Promise.all([
     client.create(resources.services, DNS_SERVICE),
     client.create(resources.endpointSlices, dnsEndpoints(GATEWAY, DNS_PORT)),

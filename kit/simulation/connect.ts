@@ -11,7 +11,7 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Packet, type RecentClients, type Walk, walkPacket } from '#simulators/packet-walk.ts'
 import type { Machine } from './machine.ts'
-import type { Parts } from './parts.ts'
+import type { ClusterWiring } from './parts.ts'
 import { seededRandom } from './seeded-entropy.ts'
 
 /** A pod; some pod on a node, which no policy selects; or a machine outside the cluster that sends to this node. */
@@ -43,17 +43,17 @@ const OUTSIDER = '198.51.100.7'
 const MAX_ALIASES = 8
 
 /** @param purpose names its random numbers */
-export function createConnect(parts: Parts, purpose = 'connections'): Connect {
-  const random = seededRandom(parts.seed, purpose)
-  const recent = new Map<Machine, RecentClients>(parts.machines.map((machine) => [machine, new Map()]))
-  const pods = () => parts.journal.objectsOf(resources.pods) as ReadonlyMap<string, Stored<Pod>>
-  const machineNamed = (name: string | undefined) => parts.machines.find((each) => each.name === name)
+export function createConnect(wiring: ClusterWiring, purpose = 'connections'): Connect {
+  const random = seededRandom(wiring.seed, purpose)
+  const recent = new Map<Machine, RecentClients>(wiring.machines.map((machine) => [machine, new Map()]))
+  const pods = () => wiring.journal.objectsOf(resources.pods) as ReadonlyMap<string, Stored<Pod>>
+  const machineNamed = (name: string | undefined) => wiring.machines.find((each) => each.name === name)
 
   const walk = (machine: Machine, packet: Packet) =>
     walkPacket(machine.iptables.rules, packet, {
       nodeAddresses: [machine.nodeIp],
       recent: recent.get(machine)!,
-      nowSeconds: parts.loop.now() / 1000,
+      nowSeconds: wiring.loop.now() / 1000,
       choose: random.chance,
     })
 
@@ -78,7 +78,7 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
   function resolve(host: string, namespace: string, aliases = 0): Found | undefined {
     const domains = [`.${namespace}.svc.${CLUSTER_DOMAIN}`, `.svc.${CLUSTER_DOMAIN}`, `.${CLUSTER_DOMAIN}`, '']
     for (const domain of domains) {
-      const answer = parts.zone?.answer({ name: `${host}${domain}`, type: 'A' })
+      const answer = wiring.zone?.answer({ name: `${host}${domain}`, type: 'A' })
       if (answer?.result !== 'found' || answer.records.length === 0) continue
       const { type, data } = answer.records[0]!
       if (type === 'A')
@@ -94,7 +94,7 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
     if (parseIp(host)) return send(machine, { source, destination: host, port, protocol })
     const question = walk(machine, { source, destination: CLUSTER_DNS_IP, protocol: 'udp', port: 53 })
     const found =
-      question.outcome === 'forwarded' && !machine.isCutOff && parts.zone ? resolve(host, namespace) : 'no-answer'
+      question.outcome === 'forwarded' && !machine.isCutOff && wiring.zone ? resolve(host, namespace) : 'no-answer'
     if (!found || found === 'no-answer') return { outcome: 'unknown-host', found, walks: [question] }
     return { found, ...send(machine, { source, destination: random.pick(found.addresses), port, protocol }) }
   }
@@ -110,12 +110,12 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
       const pod = [...pods().values()].find(
         ({ status }) => status?.podIP === way.destination && status.phase === 'Running',
       )
-      const next = machineNamed(pod?.spec?.nodeName) ?? parts.machines.find(({ nodeIp }) => nodeIp === way.destination)
+      const next = machineNamed(pod?.spec?.nodeName) ?? wiring.machines.find(({ nodeIp }) => nodeIp === way.destination)
       if (next === here) {
-        const isAccepted = !pod || (parts.images.listens(pod, way.port) ?? listensOn(pod, way.port))
+        const isAccepted = !pod || (wiring.images.listens(pod, way.port) ?? listensOn(pod, way.port))
         return { outcome: isAccepted ? 'connected' : 'refused', pod, walks }
       }
-      const isReachable = next?.state === 'on' && here.state === 'on' && walks.length <= parts.machines.length
+      const isReachable = next?.state === 'on' && here.state === 'on' && walks.length <= wiring.machines.length
       if (!isReachable) return { outcome: 'timeout', pod, walks }
       packet = { source: way.source, destination: way.destination, port: way.port, protocol }
       here = next

@@ -4,17 +4,17 @@ import { checkFields } from './check-move.ts'
 import type { Component } from './component.ts'
 import type { Machine } from './machine.ts'
 import type { Fault } from './moves.ts'
-import type { Parts } from './parts.ts'
+import type { ClusterWiring } from './parts.ts'
 
 const DOWN_MS = 1_000
 
 export class Faults {
-  readonly #parts: Parts
+  readonly #wiring: ClusterWiring
   /** By what is faulty. A new fault of the same kind replaces the old one, and its end. */
   readonly #ends = new Map<string, Timer>()
 
-  constructor(parts: Parts) {
-    this.#parts = parts
+  constructor(wiring: ClusterWiring) {
+    this.#wiring = wiring
   }
 
   /**
@@ -58,7 +58,7 @@ export class Faults {
       case 'exit-container':
         return () => this.#exitContainer(fault)
       case 'action': {
-        const act = this.#parts.actions.get(fault.name)
+        const act = this.#wiring.actions.get(fault.name)
         if (!act) throw new Error(`This cluster has no action "${fault.name}".`)
         return () => act(fault.value ?? 0)
       }
@@ -70,14 +70,14 @@ export class Faults {
   }
 
   #forEach({ component: wanted }: { readonly component: string }, act: (component: Component) => void): () => void {
-    const { components } = this.#parts
+    const { components } = this.#wiring
     const found = components.filter(({ name }) => wanted === '*' || name === wanted)
     if (found.length > 0) return () => found.forEach(act)
     throw new Error(`There is no component ${wanted}. There are: ${components.map(({ name }) => name).join(', ')}.`)
   }
 
   #onMachine({ node }: { readonly node: string }, act: (machine: Machine) => unknown): () => unknown {
-    const { machines } = this.#parts
+    const { machines } = this.#wiring
     const machine = machines.find(({ name }) => name === node)
     if (machine) return () => act(machine)
     throw new Error(`There is no node ${node}. There are: ${machines.map(({ name }) => name).join(', ')}.`)
@@ -85,7 +85,7 @@ export class Faults {
 
   #endAfter(key: string, ms: number | undefined, end: () => void): void {
     this.#ends.get(key)?.cancel()
-    if (ms !== undefined) this.#ends.set(key, this.#parts.loop.plan(ms, undefined, end))
+    if (ms !== undefined) this.#ends.set(key, this.#wiring.loop.plan(ms, undefined, end))
   }
 
   #crash(component: Component, afterWrites: number, downMs: number): void {
@@ -98,7 +98,7 @@ export class Faults {
     // All writes pass through the API server and etcd.
     const countsAll = ['etcd', 'kube-apiserver'].includes(component.status.program)
     let left = afterWrites
-    const cancel = this.#parts.journal.onWrite(({ by }) => {
+    const cancel = this.#wiring.journal.onWrite(({ by }) => {
       if (!(countsAll || by === component.name) || --left > 0) return
       cancel()
       component.crash(downMs)
@@ -107,7 +107,7 @@ export class Faults {
   }
 
   #componentsOn({ name }: Machine): Component[] {
-    return this.#parts.components.filter(({ node }) => node === name)
+    return this.#wiring.components.filter(({ node }) => node === name)
   }
 
   #setCutOff(machine: Machine, isCutOff: boolean): void {
@@ -146,7 +146,7 @@ export class Faults {
     container,
     exitCode,
   }: Extract<Fault, { type: 'exit-container' }>): Promise<void> {
-    for (const machine of this.#parts.machines) {
+    for (const machine of this.#wiring.machines) {
       const running = (await machine.containersOf(namespace, pod, container)).find(
         ({ state }) => state === 'CONTAINER_RUNNING',
       )
@@ -157,10 +157,10 @@ export class Faults {
   #heal(): void {
     for (const end of this.#ends.values()) end.cancel()
     this.#ends.clear()
-    for (const machine of this.#parts.machines) this.#restore(machine)
-    for (const component of this.#parts.components) {
+    for (const machine of this.#wiring.machines) this.#restore(machine)
+    for (const component of this.#wiring.components) {
       component.link.faults = {}
-      if (this.#parts.choiceFor(component.status) !== 'down') component.start()
+      if (this.#wiring.choiceFor(component.status) !== 'down') component.start()
     }
   }
 }

@@ -7,7 +7,7 @@ import { resources } from '#kit/api/resources.ts'
 import type { Client, Connection } from './connect.ts'
 import { createConnect } from './connect.ts'
 import type { Reply } from './images/pretend-image.ts'
-import type { Parts } from './parts.ts'
+import type { ClusterWiring } from './parts.ts'
 import type { Process } from './process.ts'
 
 export interface FetchOptions {
@@ -24,14 +24,14 @@ const TIMEOUT_MS = 10_000
 const MAX_DEPTH = 8
 
 /** @param purpose names its random numbers */
-export function createFetch(parts: Parts, purpose: string): Fetch {
-  const connect = createConnect(parts, purpose)
+export function createFetch(wiring: ClusterWiring, purpose: string): Fetch {
+  const connect = createConnect(wiring, purpose)
 
   function fetch(from: Client, url: string, { count = 0, body }: FetchOptions = {}, depth = 0): ReturnType<Fetch> {
     const address = parseUrl(url)
     if (!address) return { status: 0, body: `"${url}" is no address such as http://web:8080` }
     if (depth > MAX_DEPTH) return { status: 508, body: 'loop detected' }
-    if ('pod' in from && !parts.objects.get(resources.pods, from.pod, from.namespace)) return NO_NETWORK
+    if ('pod' in from && !wiring.objects.get(resources.pods, from.pod, from.namespace)) return NO_NETWORK
     const { host, port, path } = address
     const connection = connect(from, host, port)
     const { outcome, pod, walks } = connection
@@ -40,7 +40,7 @@ export function createFetch(parts: Parts, purpose: string): Fetch {
     if (outcome === 'refused') return { connection, status: 0, body: `${dial}: connect: connection refused` }
     if (outcome === 'timeout') return { connection, status: 0, body: `${dial}: i/o timeout`, ms: TIMEOUT_MS }
     const last = walks.at(-1)!
-    const handler = pod && parts.images.handlerOf(pod.metadata.uid, last.port)
+    const handler = pod && wiring.images.handlerOf(pod.metadata.uid, last.port)
     if (!pod || !handler) {
       const server = `${pod?.metadata.name ?? last.destination}, port ${last.port}`
       return { connection, status: 200, body: `${server}: pretending to run; no container engine is in use` }
@@ -59,12 +59,12 @@ export function parseUrl(url: string): { host: string; port: number; path: strin
 }
 
 /** The API server calls a webhook from the first node that is on, as a pod there would. No certificate is checked. */
-export function webhookClient(parts: Parts, process: Process): ClusterView['askWebhook'] {
+export function webhookClient(wiring: ClusterWiring, process: Process): ClusterView['askWebhook'] {
   return async ({ url: given, service }, question, timeoutSeconds) => {
     const url =
       given ?? `https://${service?.name}.${service?.namespace}.svc:${service?.port ?? 443}${service?.path ?? ''}`
-    const node = parts.machines.find(({ state }) => state === 'on')?.name
-    const reply = node ? parts.send({ node }, url, { count: 1, body: JSON.stringify(question) }) : NO_NETWORK
+    const node = wiring.machines.find(({ state }) => state === 'on')?.name
+    const reply = node ? wiring.send({ node }, url, { count: 1, body: JSON.stringify(question) }) : NO_NETWORK
     const { status, body, ms = 0 } = reply
     if (ms > 0) await process.sleep(Math.min(ms, timeoutSeconds * 1000))
     const post = `Post "${url}?timeout=${timeoutSeconds}s"`

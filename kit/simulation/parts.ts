@@ -93,7 +93,7 @@ export interface ClusterOptions {
   readonly actions?: Readonly<Record<string, (value: number) => unknown>>
 }
 
-export class Parts {
+export class ClusterWiring {
   readonly loop = new EventLoop()
   readonly logs = new Logs(this.loop)
   readonly refusals = new Refusals(this.loop)

@@ -36,7 +36,7 @@ export interface BenchContext {
   cleanup(undo: () => unknown): void
 }
 
-export interface Outcome {
+export interface BenchmarkResult {
   readonly name: string
   readonly about: string
   readonly status: 'measured' | 'failed' | 'interrupted'
@@ -47,7 +47,7 @@ export interface Outcome {
 
 export type RunOptions = Pick<BenchContext, 'quick' | 'mine' | 'signal' | 'progress'>
 
-export async function runBenchmark({ name, about, run }: Benchmark, options: RunOptions): Promise<Outcome> {
+export async function runBenchmark({ name, about, run }: Benchmark, options: RunOptions): Promise<BenchmarkResult> {
   const { signal, progress } = options
   const samples: Sample[] = []
   const notes = new Set<string>()
@@ -68,7 +68,7 @@ export async function runBenchmark({ name, about, run }: Benchmark, options: Run
     cleanup: (undo) => void undos.push(undo),
   }
   const startMs = performance.now()
-  let status: Outcome['status'] = 'measured'
+  let status: BenchmarkResult['status'] = 'measured'
   try {
     await run(context)
   } catch (error) {

@@ -1,6 +1,6 @@
 /** The playground, as a newcomer opens it: from a folder, in Chromium. */
 import type { BenchContext, Benchmark } from './benchmark.ts'
-import { type Answer, Playground } from './playground.ts'
+import { type Interaction, Playground } from './playground.ts'
 
 /** The page should never answer more slowly than at the start by more than this factor. */
 const MAX_FACTOR = 3
@@ -57,8 +57,8 @@ async function measurePage(context: BenchContext): Promise<void> {
 function createMeasure(
   playground: Playground,
   { measured, note }: BenchContext,
-): (answer: Answer, when: string) => Promise<void> {
-  const atStartMs = new Map<Answer, number>()
+): (answer: Interaction, when: string) => Promise<void> {
+  const atStartMs = new Map<Interaction, number>()
   return async (answer, when) => {
     const what = `${answer} ${when}`
     const ms = await playground.medianMs(answer)

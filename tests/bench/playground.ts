@@ -5,7 +5,7 @@ import type { OpenSite } from '../testing/site-in-browser.ts'
 import type { BenchContext } from './benchmark.ts'
 
 /** A click on a node, which explains it, or on the button Back. */
-export type Answer = 'a click' | 'Back'
+export type Interaction = 'a click' | 'Back'
 
 const TIMEOUT_MS = 60 * 60_000
 const POLL_MS = 100
@@ -82,7 +82,7 @@ export class Playground {
   }
 
   /** Back leaves the cluster paused. */
-  async medianMs(answer: Answer): Promise<number> {
+  async medianMs(answer: Interaction): Promise<number> {
     if (answer === 'Back') {
       await this.#page.click('#pause')
       await this.#waitFor("document.querySelector('.is-paused') !== null")

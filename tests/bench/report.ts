@@ -2,7 +2,7 @@
 import { availableParallelism, cpus, release, totalmem, type } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { processorTimes, shareSince } from '#kit/processor-times.ts'
-import type { Outcome } from './benchmark.ts'
+import type { BenchmarkResult } from './benchmark.ts'
 import type { Figure, Measured, Unit } from './figures.ts'
 
 export interface Page {
@@ -10,7 +10,7 @@ export interface Page {
   readonly at: string
   readonly quick: boolean
   readonly machine: Machine
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly BenchmarkResult[]
 }
 
 export interface Machine {

@@ -19,7 +19,7 @@ export const CODE_MEMORY_BYTES = 2 ** 30
 export type Request = Pick<SandboxPlace, 'program' | 'pipes'> | null
 
 /** One JSON text per line. The last one is `end` or `refused`. */
-export interface Answer {
+export interface LauncherMessage {
   readonly activity?: Activity
   readonly end?: SandboxEnd
   readonly refused?: string
@@ -51,7 +51,7 @@ async function ask(request: Request, stop: AbortSignal, tell: (activity: Activit
   stop.addEventListener('abort', hangUp)
   if (stop.aborted) hangUp()
   for await (const text of createInterface({ input: socket })) {
-    const { activity, end, refused } = JSON.parse(text) as Answer
+    const { activity, end, refused } = JSON.parse(text) as LauncherMessage
     if (refused) throw new Error(refused)
     if (end) return end
     if (activity) tell(activity)

@@ -30,7 +30,7 @@ export interface Chapter {
 }
 
 /** Both texts are Markdown. */
-export interface Answer {
+export interface AnswerChoice {
   readonly text: string
   /** It answers this very choice, whether right or wrong. */
   readonly reply?: string | undefined
@@ -39,7 +39,7 @@ export interface Answer {
 export interface Question {
   /** Markdown. */
   readonly text: string
-  readonly answers: readonly Answer[]
+  readonly answers: readonly AnswerChoice[]
   /** The index of the right answer. The files count from 1. */
   readonly right: number
 }

@@ -6,9 +6,9 @@
  */
 
 /** Its parts stand side by side, and on a narrow screen under each other. */
-export type Picture = readonly Part[]
+export type Picture = readonly PictureElement[]
 
-export type Part = Box | Wire
+export type PictureElement = Box | Wire
 
 export interface Box {
   /** For the ends of wires, and for what a verdict is about. It must be unique in the picture. */
@@ -39,7 +39,7 @@ export interface Box {
   /** Lines of code, such as a rule of iptables. */
   readonly code?: readonly string[] | undefined
   readonly chips?: readonly Chip[] | undefined
-  readonly boxes?: readonly Part[] | undefined
+  readonly boxes?: readonly PictureElement[] | undefined
   /** Its boxes stand side by side. */
   readonly isRow?: boolean | undefined
   /** Its share of the width, beside other parts. Default: 1. */
@@ -91,7 +91,7 @@ export interface Json {
 /** With more chips in one box, they become dots, and are counted. */
 export const MAX_NAMED_CHIPS = 16
 
-export function isWire(part: Part): part is Wire {
+export function isWire(part: PictureElement): part is Wire {
   return 'from' in part
 }
 
@@ -110,7 +110,7 @@ export function nameOfWire({ from, to, isBothWays }: Wire): string {
   return `${from} ${isBothWays ? '↔' : '→'} ${to}`
 }
 
-function partLines(part: Part, indent: string): string[] {
+function partLines(part: PictureElement, indent: string): string[] {
   if (isWire(part)) return wireLines(part, indent)
   const { title, note, caption, line, chips = [], code = [], boxes = [] } = part
   const first = lineOf(title, note, chips)

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { type Lab, readCatalog } from '../catalog.ts'
-import type { Answer, Chapter, Lesson, Question } from './lesson.ts'
+import type { AnswerChoice, Chapter, Lesson, Question } from './lesson.ts'
 import { type Fields, optionalText, readPage, refuseUnknown, text, texts } from './read-page.ts'
 import { LESSON_ID } from './record.ts'
 import { readShopLessons } from './shop/read-shop-lessons.ts'
@@ -150,7 +150,7 @@ function evidenceOf({ answers, right }: Fields): string {
   return text(answer!, 'evidence')
 }
 
-function parseAnswer(value: unknown): Answer {
+function parseAnswer(value: unknown): AnswerChoice {
   const fields = (typeof value === 'object' && value !== null ? value : { text: value }) as Fields
   refuseUnknown(fields, ['text', 'reply', 'evidence'])
   // Markdown would take the answer "103." for a list.

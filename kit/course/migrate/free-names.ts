@@ -6,14 +6,14 @@ import { unwrittenParts } from '#loading/stand-ins.ts'
 import { bindingsOf } from '../stubs/import-text.ts'
 import { rename } from '../stubs/rename.ts'
 import { exportsOf } from './homes.ts'
-import { type Parts, readParts } from './parts.ts'
+import { type ParsedSource, readParts } from './parts.ts'
 
 /**
  * Returns the new stub, with other names where they would collide with the learner's.
  *
  * @param released the stub that the learner began with
  */
-export function withFreeNames(stub: string, mine: Parts, released: string): string {
+export function withFreeNames(stub: string, mine: ParsedSource, released: string): string {
   const toWrite = unwrittenParts(stub).map(({ symbol }) => symbol)
   if (unwrittenParts(mine.source).every(({ symbol }) => toWrite.includes(symbol))) return stub
 

@@ -15,13 +15,13 @@
 import MagicString from 'magic-string'
 import { findStubCalls, textAround } from '#loading/stub-calls.ts'
 import { bindingsOf } from '../stubs/import-text.ts'
-import { type Part, type Parts, words } from './parts.ts'
+import { type ParsedSource, type SourcePart, words } from './parts.ts'
 
 export interface MergeRequest {
-  readonly mine: Parts
+  readonly mine: ParsedSource
   /** The stub that the learner began with, when it is known. */
-  readonly released: Parts | undefined
-  readonly stub: Parts
+  readonly released: ParsedSource | undefined
+  readonly stub: ParsedSource
   /** Whether the file can import a name, so that it need not keep it. */
   readonly isGiven: (name: string) => boolean
   /** Whether other files still need a name from this one. */
@@ -54,7 +54,7 @@ class Merge {
   readonly #contested: string[] = []
   readonly #taken: string[] = []
   readonly #kept: string[] = []
-  readonly #gone: { readonly part: Part; readonly hasOwnComments: boolean }[] = []
+  readonly #gone: { readonly part: SourcePart; readonly hasOwnComments: boolean }[] = []
   readonly #removed: string[] = []
 
   constructor(request: MergeRequest) {
@@ -78,9 +78,9 @@ class Merge {
   }
 
   #mergeLists(
-    mine: readonly Part[],
-    released: readonly Part[] | undefined,
-    stub: readonly Part[],
+    mine: readonly SourcePart[],
+    released: readonly SourcePart[] | undefined,
+    stub: readonly SourcePart[],
     owner: string,
   ): void {
     const old = byKey(released ?? [])
@@ -96,7 +96,7 @@ class Merge {
     this.#addNew(mine, old, stub)
   }
 
-  #mergePart(mine: Part, released: Part | undefined, stub: Part, owner: string): void {
+  #mergePart(mine: SourcePart, released: SourcePart | undefined, stub: SourcePart, owner: string): void {
     if (released) this.#mergeComments(mine, released, stub)
     if (mine.meaning === stub.meaning) this.#keep(mine)
     else if (mine.meaning === released?.meaning || isStub(this.#request.mine, mine)) this.#replace(mine, mine, stub)
@@ -110,7 +110,7 @@ class Merge {
     }
   }
 
-  #mergeComments(mine: Part, released: Part, stub: Part): void {
+  #mergeComments(mine: SourcePart, released: SourcePart, stub: SourcePart): void {
     const own = mine.comments
     const old = released.comments
     const now = stub.comments
@@ -121,7 +121,7 @@ class Merge {
     else this.#output.overwrite(own.start, own.end, text)
   }
 
-  #replace(part: Part, from: { start: number; end: number }, by: { start: number; end: number }): void {
+  #replace(part: SourcePart, from: { start: number; end: number }, by: { start: number; end: number }): void {
     const text = this.#request.stub.source.slice(by.start, by.end)
     // In a file with semicolons, the next line may rely on this one's.
     const semicolon = part.end === from.end && this.#sourceText(part).endsWith(';') && !/[;}]$/.test(text) ? ';' : ''
@@ -129,12 +129,12 @@ class Merge {
     this.#taken.push(text)
   }
 
-  #keep(part: Part): void {
+  #keep(part: SourcePart): void {
     this.#kept.push(this.#sourceText(part))
   }
 
   /** Half-written code may still throw for the rest: with the words that the new version finds. */
-  #renewNotImplemented(mine: Part, stub: Part): void {
+  #renewNotImplemented(mine: SourcePart, stub: SourcePart): void {
     const stubText = this.#request.stub.source.slice(stub.start, stub.end)
     const current = new Map(
       findStubCalls(stubText).map(({ symbol, start, end }) => [symbol, stubText.slice(start, end)]),
@@ -149,7 +149,7 @@ class Merge {
 
   /** Removes declarations that nothing in the file uses, or that others now provide. */
   #removeUnneeded(): void {
-    const needed = new Set<Part>()
+    const needed = new Set<SourcePart>()
     for (let size = -1; size !== needed.size; ) {
       size = needed.size
       const texts = [...this.#kept, ...this.#taken, ...[...needed].map((part) => this.#sourceText(part))]
@@ -165,20 +165,20 @@ class Merge {
   }
 
   /** With the empty lines below it. */
-  #remove(part: Part, start: number): void {
+  #remove(part: SourcePart, start: number): void {
     this.#removed.push(...namesOf(part))
     const end = this.#lineEnd(part)
     const gap = /^\n*/.exec(this.#request.mine.source.slice(end))![0].length
     this.#output.remove(start, end + gap)
   }
 
-  #addNew(mine: readonly Part[], released: ReadonlyMap<string, Part>, stub: readonly Part[]): void {
+  #addNew(mine: readonly SourcePart[], released: ReadonlyMap<string, SourcePart>, stub: readonly SourcePart[]): void {
     const own = byKey(mine)
     const added = this.#toAdd(
       stub.filter(({ key }) => !own.has(key)),
       released,
     )
-    let above: Part | undefined
+    let above: SourcePart | undefined
     for (const part of stub) {
       const known = own.get(part.key)
       if (known) above = known
@@ -193,10 +193,10 @@ class Merge {
   }
 
   /** What the learner has removed from the released stub stays away, unless code from the new stub needs it. */
-  #toAdd(lacking: readonly Part[], released: ReadonlyMap<string, Part>): Set<Part> {
+  #toAdd(lacking: readonly SourcePart[], released: ReadonlyMap<string, SourcePart>): Set<SourcePart> {
     if (lacking.length === 0) return new Set()
     const { mine, stub } = this.#request
-    const textOf = ({ start, end }: Part) => stub.source.slice(start, end)
+    const textOf = ({ start, end }: SourcePart) => stub.source.slice(start, end)
     const imported = new Set(bindingsOf(mine.source).map(({ local }) => local))
     const usedBy = (text: string) =>
       lacking.filter((part) => namesOf(part).some((name) => !imported.has(name) && mentions(text, name)))
@@ -207,11 +207,11 @@ class Merge {
   }
 
   /** New types come along where the learner has left them alone, and the body finds its parameters by their names. */
-  #mergeHeads(mine: Part, released: Part, stub: Part, owner: string): void {
+  #mergeHeads(mine: SourcePart, released: SourcePart, stub: SourcePart, owner: string): void {
     const files = this.#request
     // A chore was a task when the learner wrote it.
     const isTask = isStub(files.stub, stub) || isStub(files.released!, released)
-    const say = (file: Parts, part: Part) => (isTask ? headOf(file, part) : part.meaning)
+    const say = (file: ParsedSource, part: SourcePart) => (isTask ? headOf(file, part) : part.meaning)
     const own = say(files.mine, mine)
     const old = say(files.released!, released)
     const now = say(files.stub, stub)
@@ -221,24 +221,24 @@ class Merge {
     } else this.#contested.push(owner + mine.key)
   }
 
-  #sourceText({ start, end }: Part): string {
+  #sourceText({ start, end }: SourcePart): string {
     return this.#request.mine.source.slice(start, end)
   }
 
   /** Behind a comment that follows on the same line. */
-  #lineEnd({ end }: Part): number {
+  #lineEnd({ end }: SourcePart): number {
     const rest = this.#request.mine.source.slice(end)
     return end + (/^;?[ \t]*(\/\/.*|\/\*.*\*\/[ \t]*)?(?=\n|$)/.exec(rest)?.[0].length ?? 0)
   }
 
-  #indentOf({ start }: Part): string {
+  #indentOf({ start }: SourcePart): string {
     const { source } = this.#request.mine
     return /^[ \t]*/.exec(source.slice(source.lastIndexOf('\n', start - 1) + 1, start))![0]
   }
 }
 
 /** Whether a function only throws NotImplemented. */
-function isStub({ source }: Parts, { body }: Part): boolean {
+function isStub({ source }: ParsedSource, { body }: SourcePart): boolean {
   const text = body ? source.slice(body.start, body.end) : ''
   const [call] = findStubCalls(text)
   const around = call && textAround(text, call)
@@ -246,18 +246,18 @@ function isStub({ source }: Parts, { body }: Part): boolean {
 }
 
 /** A function without its body, whatever its format. */
-function headOf({ source }: Parts, { start, body }: Part): string {
+function headOf({ source }: ParsedSource, { start, body }: SourcePart): string {
   return words(source.slice(start, body?.start ?? start)).replace(/[,;]? ?([(){}]) ?/g, '$1')
 }
 
-function namesOf({ key }: Part): string[] {
+function namesOf({ key }: SourcePart): string[] {
   return key.split(', ').map((name) => name.replace(/^[gs]et | \d+$/g, ''))
 }
 
-function declarations(parts: readonly Part[]): Part[] {
+function declarations(parts: readonly SourcePart[]): SourcePart[] {
   return parts.filter((part) => !part.isImport)
 }
 
-function byKey(parts: readonly Part[]): Map<string, Part> {
+function byKey(parts: readonly SourcePart[]): Map<string, SourcePart> {
   return new Map(parts.map((part) => [part.key, part]))
 }

@@ -11,7 +11,7 @@ import { memoize } from '#kit/memoize.ts'
 import { withFreeNames } from './free-names.ts'
 import { componentOf, type Exports, exportsOf, findHome } from './homes.ts'
 import { mentions, mergeParts } from './merge-parts.ts'
-import { type Parts, readParts, saysTheSame } from './parts.ts'
+import { type ParsedSource, readParts, saysTheSame } from './parts.ts'
 import { placeImports, type StubImports } from './place-imports.ts'
 
 const partsOfVersion = memoize(readParts, Number.POSITIVE_INFINITY)
@@ -64,7 +64,7 @@ export function migrateLab({ lab, mine, released, stubs, exports }: LabToMigrate
     return [...changed].some(([other, text]) => other !== path && text.includes(`/${file}`) && mentions(text, name))
   }
 
-  const mergeInto = (path: string, own: Parts, stub: string) => {
+  const mergeInto = (path: string, own: ParsedSource, stub: string) => {
     const old = released.get(path)
     const current = partsOfVersion(stub)!
     const imported = current.parts.filter((part) => part.isImport)

@@ -13,7 +13,7 @@ interface Node extends Span {
   readonly [field: string]: unknown
 }
 
-export interface Part extends Span {
+export interface SourcePart extends Span {
   /**
    * What it declares, such as `function pop`, `Queue` or `get size`; the n-th of a name has ` 2` and so on at its end.
    */
@@ -28,18 +28,18 @@ export interface Part extends Span {
   /** Of a function: the names of its parameters, whatever their types. */
   readonly parameters: string
   /** Only in classes. */
-  readonly members: readonly Part[]
+  readonly members: readonly SourcePart[]
   /** Of a class: everything before its members. */
   readonly head: Span & { readonly meaning: string }
 }
 
-export interface Parts {
+export interface ParsedSource {
   readonly source: string
-  readonly parts: readonly Part[]
+  readonly parts: readonly SourcePart[]
 }
 
 /** Undefined when the text is not valid TypeScript. */
-export function readParts(source: string): Parts | undefined {
+export function readParts(source: string): ParsedSource | undefined {
   const parsed = parse(source)
   if (parsed.errors.length > 0) return undefined
   const all = new Reader(source, parsed.comments)
@@ -68,7 +68,7 @@ class Reader {
     this.#comments = comments
   }
 
-  partsOf(nodes: readonly Node[], start: number): Part[] {
+  partsOf(nodes: readonly Node[], start: number): SourcePart[] {
     const seen = new Map<string, number>()
     let from = start
     return nodes.map((node) => {
@@ -81,7 +81,7 @@ class Reader {
     })
   }
 
-  #partOf(node: Node, key: string, from: number): Part {
+  #partOf(node: Node, key: string, from: number): SourcePart {
     const { start, end } = node
     const inner = declarationOf(node)
     const isClass = inner.type === 'ClassDeclaration'
@@ -106,7 +106,7 @@ class Reader {
     return [JSON.stringify(node, withoutFormat), ...comments.map((each) => words(each.value))].join('\n')
   }
 
-  #commentsBetween(start: number, end: number): Part['comments'] {
+  #commentsBetween(start: number, end: number): SourcePart['comments'] {
     const found = this.#comments.filter((each) => each.start >= start && each.end <= end)
     const meaning = found.map((each) => words(each.value)).join('\n')
     return { start: found[0]?.start ?? end, end: found.at(-1)?.end ?? end, meaning }

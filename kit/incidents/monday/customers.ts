@@ -2,10 +2,10 @@
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
-import type { Answer } from '../traffic.ts'
+import type { RouteResponse } from '../traffic.ts'
 import type { Shop } from './shop.ts'
 
-const NO_ADDRESS: Answer = { status: 0, body: 'no Service has a public address with port 80' }
+const NO_ADDRESS: RouteResponse = { status: 0, body: 'no Service has a public address with port 80' }
 
 export class Customers {
   /** The currency that the last customer who was served has seen. */
@@ -21,7 +21,7 @@ export class Customers {
     this.#firstCurrency = firstCurrency
   }
 
-  visit(cluster: SimulatedCluster): Answer {
+  visit(cluster: SimulatedCluster): RouteResponse {
     const answer = this.#send(cluster)
     if (answer.status === 200) this.#currency = answer.body.split(' ').at(-1)
     if (this.#currency === this.#firstCurrency) {
@@ -31,7 +31,7 @@ export class Customers {
     return answer
   }
 
-  #send(cluster: SimulatedCluster): Answer {
+  #send(cluster: SimulatedCluster): RouteResponse {
     const service = cluster
       .list<Service>(resources.services)
       .find(({ spec, status }) => status?.loadBalancer?.ingress?.length && spec?.ports?.some(({ port }) => port === 80))

@@ -9,14 +9,14 @@ import type { Processes } from './processes.ts'
 /** Lines of a log. */
 const SHOWN_LINES = 200
 
-export type Answer = Details | { readonly text: string }
+export type PageResponse = Details | { readonly text: string }
 
 /** @param processes of the cluster if they can be reached from here */
 export async function answerPage(
   request: PageRequest,
   client: ApiClient,
   processes: Processes | undefined,
-): Promise<Answer> {
+): Promise<PageResponse> {
   switch (request.do) {
     case 'details':
       return detailsOf(request, client)

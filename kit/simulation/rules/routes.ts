@@ -8,7 +8,7 @@ import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { allWalks, isIn, type Packet, type RecentClients, walkPacket } from '#simulators/packet-walk.ts'
 import type { SimulatedNode } from '../machine.ts'
 import { POLICY_SYNC_MS } from './network-policies.ts'
-import { type EndRule, type Evidence, type Part, problem } from './rule.ts'
+import { type EndRule, type Evidence, problem, type Subsystem } from './rule.ts'
 import { endpointsOf, listed } from './services.ts'
 
 /** Addresses outside the cluster (RFC 5737). No packet is really sent. */
@@ -21,7 +21,7 @@ const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name'
 /** A mark that another program has set on a packet. */
 const OTHER_MARK = 0x1
 const DEFAULT_AFFINITY_SECONDS = 10_800
-export const PROXIES: Part = {
+export const PROXIES: Subsystem = {
   resources: ['services', 'endpointslices', 'networkpolicies'],
   components: ['kube-proxy'],
   quietMs: 2_500,

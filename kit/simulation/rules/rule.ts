@@ -55,12 +55,12 @@ export interface Problem {
 
 export interface EndRule extends Rule {
   /** A rule about one part of the cluster need not wait for the end. It holds whenever that part has settled. */
-  readonly part?: Part
+  readonly part?: Subsystem
   check(evidence: Evidence): Iterable<Problem> | AsyncIterable<Problem>
 }
 
-/** A part has settled if its resources have not changed for `quietMs`, and no fault has ever hit its components. */
-export interface Part {
+/** A subsystem has settled if its resources have not changed for `quietMs`, and no fault has ever hit its components. */
+export interface Subsystem {
   readonly resources: readonly string[]
   /** The name of each component begins with one of these. */
   readonly components: readonly string[]

@@ -11,9 +11,9 @@ import {
   type Evidence,
   EXCUSED,
   objectOf,
-  type Part,
   type Rule,
   type RuleVerdict,
+  type Subsystem,
   type Violation,
   type WriteOf,
   type WriteRule,
@@ -97,7 +97,7 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
     broken.push(...(await violationsOf(settled)))
   }
 
-  function hasSettled({ resources, components, quietMs }: Part): boolean {
+  function hasSettled({ resources, components, quietMs }: Subsystem): boolean {
     const names = cluster.components.map(({ name }) => name)
     const ofPart = names.filter((name) => components.some((beginning) => name.startsWith(beginning)))
     // A component may wait for minutes before it repeats what has failed, so any earlier fault can still delay it.

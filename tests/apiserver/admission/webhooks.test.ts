@@ -1,7 +1,7 @@
 /** Admission webhooks: the API server runs in memory, and connects to a webhook on this machine. */
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { ApiObject } from '#kit/api/objects.ts'
-import { type Answer, type InMemoryHandler, startHandler } from '../testing/handler-in-memory.ts'
+import { type HandlerResponse, type InMemoryHandler, startHandler } from '../testing/handler-in-memory.ts'
 import { patchWith, type Review, startWebhook, type TestWebhook } from '../testing/webhook.ts'
 
 const CONFIG_MAPS = 'v1/namespaces/default/configmaps'
@@ -41,7 +41,7 @@ async function configure(
 }
 
 /** Creates a ConfigMap, and removes it after the test. */
-async function create(name: string, more: object = {}, query = ''): Promise<Answer> {
+async function create(name: string, more: object = {}, query = ''): Promise<HandlerResponse> {
   onTestFinished(async () => void (await handler.send('DELETE', `${CONFIG_MAPS}/${name}`)))
   return handler.send('POST', `${CONFIG_MAPS}${query}`, { metadata: { name }, ...more })
 }

@@ -25,7 +25,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   STRATEGIC: 'application/strategic-merge-patch+json',
 }
 
-export interface Answer {
+export interface HandlerResponse {
   readonly code: number
   readonly object: ApiObject
   readonly warnings: readonly string[]
@@ -37,7 +37,7 @@ export interface InMemoryHandler {
    * @param path below /api/ or /apis/: "v1/namespaces/default/pods?limit=5", "apps/v1/deployments"
    * @param user somebody else than the administrator
    */
-  send(method: string, path: string, body?: unknown, user?: string): Promise<Answer>
+  send(method: string, path: string, body?: unknown, user?: string): Promise<HandlerResponse>
   /** For `createMemoryClient`. It also answers discovery, which controllers ask for. */
   readonly sendCall: MemorySend
   /** The events of a watch, until the caller leaves the loop. */
@@ -93,7 +93,7 @@ export async function startHandler(
     })
   }
 
-  async function send(method: string, path: string, body?: unknown, user?: string): Promise<Answer> {
+  async function send(method: string, path: string, body?: unknown, user?: string): Promise<HandlerResponse> {
     const answer = await ask(method, path, body, user)
     if (answer.kind !== 'object') throw new Error(`${path} answered ${answer.kind}`)
     return { code: answer.code, object: answer.object, warnings: answer.warnings ?? [] }

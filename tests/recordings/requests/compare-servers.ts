@@ -3,7 +3,7 @@ import { startPlainServer } from '../../apiserver/testing/plain-server.ts'
 import { differencesBetween } from './differences.ts'
 import { type KnownVersions, type MaskedAnswer, maskedAnswer } from './masked-answer.ts'
 import { type Step, scenarios } from './scenarios.ts'
-import { type Answer, type AskedServer, serverAt } from './server.ts'
+import { type AskedServer, type ParsedResponse, serverAt } from './server.ts'
 
 export interface ServerComparison {
   readonly name: string
@@ -73,7 +73,7 @@ class Player {
   /** The paths of all objects that the scenario has created. */
   #created: string[] = []
   /** The object of the last POST or GET, for the next updates. */
-  #current: Answer['object'] = {}
+  #current: ParsedResponse['object'] = {}
   #continue = ''
 
   constructor(server: AskedServer) {

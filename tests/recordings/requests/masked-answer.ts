@@ -1,6 +1,6 @@
 /** Replaces the parts of an answer that differ between servers and over time: identities, times, versions, random names, addresses. */
 import { isIP } from 'node:net'
-import type { Answer } from './server.ts'
+import type { ParsedResponse } from './server.ts'
 
 /** The letters of generated names. Source: apimachinery `pkg/util/rand`. */
 const SUFFIX = /-[bcdfghjklmnpqrstvwxz2456789]{5}(?![\w-])/g
@@ -12,7 +12,7 @@ const DAY_MS = 86_400_000
 export type KnownVersions = Map<string, string>
 
 /** Removes our own warnings about fields without effect. */
-export function maskedAnswer({ code, warnings, object }: Answer, versions: KnownVersions): MaskedAnswer {
+export function maskedAnswer({ code, warnings, object }: ParsedResponse, versions: KnownVersions): MaskedAnswer {
   return {
     code,
     warnings: warnings.filter((warning) => !warning.includes('docs/compatibility.md')).map(maskedText),
@@ -20,7 +20,7 @@ export function maskedAnswer({ code, warnings, object }: Answer, versions: Known
   }
 }
 
-export type MaskedAnswer = Pick<Answer, 'code' | 'warnings' | 'object'>
+export type MaskedAnswer = Pick<ParsedResponse, 'code' | 'warnings' | 'object'>
 
 function masked(value: unknown, field: string, versions: KnownVersions): unknown {
   if (Array.isArray(value)) return value.map((item) => masked(item, field, versions))

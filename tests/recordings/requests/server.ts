@@ -13,14 +13,14 @@ export interface Request {
   readonly accept?: string | undefined
 }
 
-export interface Answer {
+export interface ParsedResponse {
   readonly code: number
   readonly object: ApiObject
   readonly warnings: readonly string[]
 }
 
 export interface AskedServer {
-  ask(request: Request): Promise<Answer>
+  ask(request: Request): Promise<ParsedResponse>
   close(): void
 }
 
@@ -31,7 +31,7 @@ export function serverAt(url: string, token: string): AskedServer {
     ? new Agent({ keepAlive: true, rejectUnauthorized: false })
     : new HttpAgent({ keepAlive: true })
   const ask = ({ method, path, body, contentType = 'application/json', accept = 'application/json' }: Request) =>
-    new Promise<Answer>((resolve, reject) => {
+    new Promise<ParsedResponse>((resolve, reject) => {
       const text = body === undefined ? '' : JSON.stringify(body)
       const headers = {
         Authorization: `Bearer ${token}`,

@@ -6,8 +6,8 @@ import {
   type Json,
   MAX_NAMED_CHIPS,
   nameOfWire,
-  type Part,
   type Picture,
+  type PictureElement,
   type Wire,
 } from '#course/lessons/picture.ts'
 import { html } from '../../elements.ts'
@@ -41,7 +41,7 @@ export function pictureElements(picture: Picture): PictureElements {
 }
 
 /** Wires that follow each other share one gap. */
-function drawParts(parts: readonly Part[], isRow: boolean, scopeOf: (at: number) => Scope): HTMLElement[] {
+function drawParts(parts: readonly PictureElement[], isRow: boolean, scopeOf: (at: number) => Scope): HTMLElement[] {
   const boxes = parts.filter((part): part is Box => !isWire(part))
   const lastBox = parts.findLastIndex((part) => !isWire(part))
   const elements: HTMLElement[] = []
@@ -63,7 +63,7 @@ function drawParts(parts: readonly Part[], isRow: boolean, scopeOf: (at: number)
   return elements
 }
 
-function holds(part: Part, id: string): boolean {
+function holds(part: PictureElement, id: string): boolean {
   return !isWire(part) && (part.id === id || (part.boxes ?? []).some((inner) => holds(inner, id)))
 }
 

@@ -26,13 +26,13 @@ export interface UserRequest {
   readonly headers?: Headers
 }
 
-export interface Answer {
+export interface TextResponse {
   readonly status: number
   readonly text: string
 }
 
 export interface RecordedCluster {
-  send(request: UserRequest): Promise<Answer>
+  send(request: UserRequest): Promise<TextResponse>
   read(path: string): Promise<Stored<ApiObject> | undefined>
   /** Resolves when the watch cache, which the authorizers read, has the newest version of an object. */
   cached(path: string): Promise<void>
@@ -55,9 +55,9 @@ export async function startRecordedCluster(): Promise<RecordedCluster> {
     ['new-node', kubeletOf('guard-new')],
   ])
 
-  const send = (sent: UserRequest): Promise<Answer> =>
+  const send = (sent: UserRequest): Promise<TextResponse> =>
     sendTo(port, { ...sent, headers: { ...users.get(sent.user), ...sent.headers } })
-  const asRoot = (method: string, path: string, body?: unknown): Promise<Answer> =>
+  const asRoot = (method: string, path: string, body?: unknown): Promise<TextResponse> =>
     send({ user: 'root', method, path, body })
 
   async function read(path: string): Promise<Stored<ApiObject> | undefined> {
@@ -114,7 +114,7 @@ function kubeletOf(node: string): Headers {
 }
 
 /** Sends the path as it is. `fetch` would resolve its `..` segments. */
-async function sendTo(port: number, { method, path, body, type, headers }: UserRequest): Promise<Answer> {
+async function sendTo(port: number, { method, path, body, type, headers }: UserRequest): Promise<TextResponse> {
   const outgoing = request({ host: '127.0.0.1', port, method, path, headers })
   if (body) {
     const json = JSON.stringify(body)

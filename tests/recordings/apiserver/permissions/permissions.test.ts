@@ -6,9 +6,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { recordedLines } from '../../files.ts'
 import { ACCEPTED } from './accepted.ts'
 import { type RecordedCluster, startRecordedCluster } from './cluster.ts'
-import { type ObservedRequest, type Outcome, replay } from './replay.ts'
+import { type ObservedRequest, type ReplayResult, replay } from './replay.ts'
 
-interface RecordedRequest extends ObservedRequest, Partial<Outcome> {
+interface RecordedRequest extends ObservedRequest, Partial<ReplayResult> {
   readonly id: number
   readonly topic: string
   readonly status: number

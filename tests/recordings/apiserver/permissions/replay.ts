@@ -5,7 +5,7 @@ import { applyMergePatch } from '#apiserver/patch/merge-patch.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { RecordedCluster, UserRequest } from './cluster.ts'
 
-export interface Outcome {
+export interface ReplayResult {
   readonly status: number
   /** "created", "deleted", and the paths of changed fields. */
   readonly effect: readonly string[]
@@ -23,7 +23,7 @@ export interface ObservedRequest extends UserRequest {
   readonly look?: readonly string[]
 }
 
-export async function replay(cluster: RecordedCluster, request: ObservedRequest): Promise<Outcome> {
+export async function replay(cluster: RecordedCluster, request: ObservedRequest): Promise<ReplayResult> {
   const { object: path, onto, look = [] } = request
   const before = path ? await cluster.read(path) : undefined
   let json = JSON.stringify((onto ? applyMergePatch(before, request.body) : request.body) ?? null)
