@@ -65,12 +65,13 @@ export function readNote(path: string): string | undefined {
 
 /** Opens without following a link that took the file's place meanwhile, and reads no more than allowed. */
 export function readRegularFile(path: string, shown: string, maxBytes: number): string {
-  const notRegular = new RejectedSubmission(`${shown} is a link or not a regular file`)
-  if (!lstatSync(path).isFile()) throw notRegular
+  const notRegular = () => new RejectedSubmission(`${shown} is a link or not a regular file`)
+  if (!lstatSync(path).isFile()) throw notRegular()
   const handle = openSync(path, constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0))
   try {
-    if (!fstatSync(handle).isFile()) throw notRegular
-    const buffer = Buffer.allocUnsafe(maxBytes + 1)
+    const stats = fstatSync(handle)
+    if (!stats.isFile()) throw notRegular()
+    const buffer = Buffer.allocUnsafe(Math.min(stats.size, maxBytes) + 1)
     let length = 0
     for (let read = -1; read !== 0 && length < buffer.length; length += read) {
       read = readSync(handle, buffer, length, buffer.length - length, null)
