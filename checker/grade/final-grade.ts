@@ -1,6 +1,6 @@
 /** The points from the tests, changed by the instructor's decisions, which are applied each time a report is written. */
 import { counted } from '#kit/counted.ts'
-import type { Decisions, Question, Telling } from '../shared/decisions.ts'
+import type { Decisions, HiddenTestVisibility, Question } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { oralOf } from './oral-marks.ts'
@@ -53,7 +53,7 @@ export interface FinalGrade {
   /** The name of the upload, for the answers. */
   readonly upload?: string | undefined
   readonly lateDays: number
-  readonly hidden: Telling
+  readonly hidden: HiddenTestVisibility
   /** The steps for which the instructor gives partial credit. */
   readonly partial?: Decisions['partial']
   /** Why the points differ from those of the tests. */

@@ -29,10 +29,10 @@ const LOCAL_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
 export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Lateness {
   const { free_days = 0, percent_per_day = 0 } = decisions.late ?? {}
   const keptAfter = (days: number) => Math.max(0, 1 - (Math.max(0, days - free_days) * percent_per_day) / 100)
-  const between = (possible: readonly number[], question?: Question): Lateness => {
-    const days = Math.min(...possible)
-    const matters = new Set(possible.map(keptAfter)).size > 1
-    return { days, kept: keptAfter(days), ...(matters && question && { question }) }
+  const lateBy = (days: number): Lateness => ({ days, kept: keptAfter(days) })
+  const askIfDeductionsDiffer = (possibleDays: readonly number[], question: Question): Lateness => {
+    const lowest = lateBy(Math.min(...possibleDays))
+    return possibleDays.every((days) => keptAfter(days) === lowest.kept) ? lowest : { ...lowest, question }
   }
   const { late_days, submitted = grade.submitted, upload } = decisions.students?.[grade.id] ?? {}
   const howLate = (reason: string): Question => ({
@@ -42,12 +42,12 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
       answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1', upload),
     ],
   })
-  const unknown = (reason: string) => between([0, Number.MAX_SAFE_INTEGER], howLate(reason))
-  if (late_days !== undefined) return between([late_days])
+  const unknown = (reason: string) => askIfDeductionsDiffer([0, Number.MAX_SAFE_INTEGER], howLate(reason))
+  if (late_days !== undefined) return lateBy(late_days)
   // A date alone lasts until its end.
   const due = (decisions.due ?? grade.due)?.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59')
   if (submitted === undefined || due === undefined) {
-    return grade.late ? unknown('Canvas says that it is late') : between([0])
+    return grade.late ? unknown('Canvas says that it is late') : lateBy(0)
   }
   if (readTime(submitted) === undefined) return unknown(`"${submitted}" cannot be read as a time, so it may be late`)
   if (grade.due !== undefined && readTime(grade.due) === undefined) {
@@ -61,7 +61,7 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
       const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
       return daysBetween(dueMs + graceMs, instantOf(time, each), each)
     })
-  const lateness = between(daysAt(submitted), {
+  const lateness = askIfDeductionsDiffer(daysAt(submitted), {
     text: 'Which submissions are late depends on the time zone',
     isAboutClass: true,
     lines: [{ label: "If the course is in this computer's zone:", line: `time_zone: ${LOCAL_ZONE}` }],
@@ -71,7 +71,7 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
   const reason =
     `The worksheet says "${submitted}", but the upload has a file of ${changedAfterwards}. ` +
     'Download the worksheet again, because the work may be late'
-  return between([lateness.days, Math.min(...daysAt(changedAfterwards))], howLate(reason))
+  return askIfDeductionsDiffer([lateness.days, Math.min(...daysAt(changedAfterwards))], howLate(reason))
 }
 
 /** Each day ends when the zone's clocks show the time of `due` again, so it can have 23 or 25 hours. */

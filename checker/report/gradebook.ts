@@ -159,16 +159,17 @@ interface Target {
 
 function targetIn(table: Table, column: string | undefined): Target {
   if (table.rows.length === 0) throw new Error('it has no rows below its header')
-  const { platform, grade, maximum } = columnsOf(table)
+  const { platform, grade: gradeIndex, maximum: maximumIndex } = columnsOf(table)
   const existing = (index: number, maximum: Maximum | undefined): Target => {
     return { index, title: table.columns[index]!, isNew: false, maximum }
   }
   if (platform === 'Moodle') {
-    const index = column === undefined ? grade : named(table, column)
+    const index = column === undefined ? gradeIndex : named(table, column)
     if (index < 0) throw new Error('no column for the points was recognized. Name it with --column.')
-    const beside = maximum >= 0 ? maximum : index + 1
-    const limit = table.rows.map((cells) => maximumIn(cells[beside], true)).find((each) => each !== undefined)
-    if (!limit) throw new Error(`the column "${table.columns[beside]}" does not say the maximum grade. Is it a scale?`)
+    const limitIndex = maximumIndex >= 0 ? maximumIndex : index + 1
+    const limit = table.rows.map((cells) => maximumIn(cells[limitIndex], true)).find((each) => each !== undefined)
+    if (!limit)
+      throw new Error(`the column "${table.columns[limitIndex]}" does not say the maximum grade. Is it a scale?`)
     return existing(index, limit)
   }
   if (platform === 'Blackboard') {

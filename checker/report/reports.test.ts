@@ -13,7 +13,7 @@ import { sum } from '../grade/merge.ts'
 import { readDecisions } from '../grade/read-decisions.ts'
 import { readTable } from '../intake/spreadsheet.ts'
 import { type Isolation, processIsolation } from '../judge/sandbox/isolate.ts'
-import type { Decisions, Telling } from '../shared/decisions.ts'
+import type { Decisions, HiddenTestVisibility } from '../shared/decisions.ts'
 import type { GradeStatus, KeptStep, SubmissionGrade } from '../shared/results.ts'
 import { classPage } from './class-page.ts'
 import { writeFeedback } from './feedback.ts'
@@ -107,7 +107,7 @@ describe('reports', () => {
 
   it('tell of hidden tests what the instructor allows', () => {
     const lee = gradeOf('104', 'Lee', [step('3.1', 'passed'), step('3.1h', 'wrong', { report: 'expected 42' })])
-    const told = (hidden: Telling) => studentText(lee, finalGrade(lee, { hidden }))
+    const told = (hidden: HiddenTestVisibility) => studentText(lee, finalGrade(lee, { hidden }))
     expect(told('nothing')).not.toContain('3.1h')
     expect(told('count')).toContain('3.1h Step 3.1h: 3 of 4 tests pass')
     expect(told('count')).not.toContain('42')

@@ -21,7 +21,7 @@ export interface Subject {
 /** The rest of an assignment's file, or `overrides.yaml`. docs/grading-reference.md explains each field. */
 export interface Decisions {
   readonly due?: string
-  /** Of times that name none: `Europe/Berlin`. */
+  /** The zone in which a time without an offset is read, such as `Europe/Berlin`. */
   readonly time_zone?: string
   readonly late?: { readonly free_days?: number; readonly percent_per_day?: number }
   /** By lab (`3`) or step (`3.4`). */
@@ -46,7 +46,7 @@ export interface Decisions {
   /** Not in the file: those of its decisions that belong to another assignment. */
   readonly reused?: readonly ReusedDecision[]
   /** The results of hidden tests that students see. Default: `count`. */
-  readonly hidden?: Telling
+  readonly hidden?: HiddenTestVisibility
 }
 
 /** The decisions that are about one upload: see `grade/bind-answers.ts`. */
@@ -102,4 +102,4 @@ export interface ReusedDecision {
 }
 
 /** The results that a student sees: nothing, the number of passed tests, or the complete failures. */
-export type Telling = 'nothing' | 'count' | 'all'
+export type HiddenTestVisibility = 'nothing' | 'count' | 'all'
