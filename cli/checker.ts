@@ -77,6 +77,7 @@ import { bindAnswers } from '../checker/grade/bind-answers.ts'
 import { readHistory, writeHistory } from '../checker/grade/history.ts'
 import { limitTo } from '../checker/grade/merge.ts'
 import { stepsWithPartCredit } from '../checker/grade/partial-credit.ts'
+import { withFirstTime } from '../checker/grade/repeated-attempts.ts'
 import { gradeAll, type RunOptions } from '../checker/grade/run.ts'
 import { warnAboutStars } from '../checker/grade/star-steps.ts'
 import { openStore } from '../checker/grade/store.ts'
@@ -134,9 +135,12 @@ export async function main(
     const isOneStudent = values.format in FORMATS_OF_ONE
     const stored = isOneStudent ? [] : store?.readAll()
     const received = await receive(paths, { ...search, isOneStudent, stored, roster, owners, groups, students })
-    const all = incidents
+    const delivered = incidents
       ? incidents.choose(received, roster)
       : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
+    const history = readHistory(out)
+    const uploads = new Map(delivered.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
+    const all = delivered.map((delivery) => withFirstTime(delivery, uploads.get(delivery.student.id)!, history))
     const chosen = chooseStudents(all, values.only)
     // An assignment's file always gets all its grades.
     const isWhole = values.inFile.includes('submissions') && seed === undefined
@@ -144,8 +148,6 @@ export async function main(
       chosen.includes(delivery) && (narrowed?.includes(visibleIdOf(row)) ?? true)
     const judgesAgain = values.again || narrowed !== undefined || (isWhole && values.only.length > 0)
 
-    const history = readHistory(out)
-    const uploads = new Map(all.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
     const binding = { history, uploads, appliedTo: task.reuse?.appliedTo }
     // A repeated run does not know the whole assignment, so its answers name no upload.
     const decisions = seed === undefined ? bindAnswers(task.decisions, all, binding) : task.decisions
@@ -220,13 +222,13 @@ export async function main(
     progressLine.clear()
     const remarks = [...aboutHiddenTests, ...warnAboutStars(labs, decisions)]
     const results = { run, all, chosen, grades: judged, remarks, history, graded: { kit, hiddenTests, uploads } }
-    const written = out ? await writeResults(out, values, task, results) : { sentences: [], decisions }
+    const written = out ? await writeResults(out, values, task, results) : { sentences: [], decisions, answering }
     const grades = gradesOf(chosen, judged)
     progressLine.clear()
     const text =
       incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades, written.decisions), answering, values.only.length > 0 ? [] : roster)
-        : FORMATS[values.format]!({ grades, decisions: written.decisions, isolation, answering })
+        ? incidents.table(rowsOf(grades, written.decisions), written.answering, values.only.length > 0 ? [] : roster)
+        : FORMATS[values.format]!({ grades, decisions: written.decisions, isolation, answering: written.answering })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
     for (const sentence of [...remarks, ...written.sentences]) console.error(plainText(sentence))

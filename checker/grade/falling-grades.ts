@@ -5,13 +5,22 @@
  * Both sides are counted by today's decisions, so a line that the instructor has edited is never a cause. A newer upload
  * with new code for the step is none either. For any other cause, the grade is held back until the instructor removes the
  * cause, decides the points, or accepts the change. A line `accept` names one change, and never settles a later one.
+ * `change-questions.ts` words the questions.
  */
 import { basename } from 'node:path'
 import type { Fingerprint } from '../intake/fingerprint.ts'
 import { isHidden, visibleIdOf } from '../judge/hidden-tests.ts'
-import type { Decisions, LineToPaste, Question } from '../shared/decisions.ts'
+import type { Decisions } from '../shared/decisions.ts'
 import { hashOf } from '../shared/hash-of.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
+import {
+  type Cause,
+  type Change,
+  type Loss,
+  type MissingUpload,
+  questionAboutLoss,
+  questionsAboutChanges,
+} from './change-questions.ts'
 import { finalGrade } from './final-grade.ts'
 import {
   type History,
@@ -23,7 +32,6 @@ import {
 } from './history.ts'
 import { latenessOf } from './late-days.ts'
 import { isChosen } from './partial-credit.ts'
-import { answerAbout, pointsField } from './pasted-answers.ts'
 import { isListed, round, weightOf } from './weights.ts'
 
 export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
@@ -32,57 +40,37 @@ export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
   readonly grades: readonly SubmissionGrade[]
   /** By student. */
   readonly uploads: ReadonlyMap<string, Fingerprint>
+  /** The paths of the submissions, as the instructor has written them. */
+  readonly paths: readonly string[]
+  /** The students on the roster or, without one, in the folder of results. */
+  readonly students: readonly Pick<SubmissionGrade, 'id' | 'name'>[]
 }
 
 export interface Compared {
   /** With the questions about the changes. */
   readonly decisions: Decisions
-  /** The ids of the students who had a grade for these steps, and are in none of the submissions now. */
-  readonly vanished: readonly string[]
+  /** The students who had a grade for these steps, and are in none of the submissions now. */
+  readonly missing: readonly MissingUpload[]
 }
-
-const CAUSES = {
-  kit: 'The same code gets fewer points with this version of the kit',
-  download: 'The upload is older than the one that was graded before. Download the submissions again',
-  roster: 'The time of submission was known before, and is missing now. Name the roster again',
-  sent: 'was graded before, and is missing now. Name it with the submissions again',
-  code: 'The upload lacks code that was graded before. If an earlier upload has it, name that with the submissions',
-  order: 'The upload has changed, but nothing shows that it is newer than the one that was graded before',
-  same: 'The code has not changed. --again judges it once more',
-  time: 'The code has not changed, but its time of submission or its due date has',
-} as const
-type Cause = keyof typeof CAUSES
-
-interface Change {
-  readonly student: string
-  readonly cause: Cause
-  readonly text: string
-  /** The word with which the instructor accepts it. */
-  readonly token: string
-  /** The answer that keeps the earlier grade. */
-  readonly keep: string
-}
-
-const MAX_LISTED = 5
 
 /** Also adds the grades that are not held back to the history. */
 export function compareWithHistory(history: History, run: GradedRun, decided: Decisions): Compared {
-  const { steps, grades, uploads } = run
+  const { steps, grades } = run
   const earlier = findEarlier(history.assignments, run)
   const same = earlier?.steps.length === steps.length ? earlier : undefined
-  const vanished = [...(same?.grades.keys() ?? [])].filter((id) => !uploads.has(id))
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
   // A lost option can explain all other changes, so it is asked first.
   const losses = earlier ? findLosses(earlier, run).filter(isOpen) : []
   if (losses.length > 0) {
-    const questions = losses.map(({ text, token }) => ({ text, lines: [acceptance([token])], isAboutClass: true }))
-    return { decisions: { ...decided, held: new Map(grades.map(({ id }) => [id, questions])) }, vanished }
+    const questions = losses.map(questionAboutLoss)
+    return { decisions: { ...decided, held: new Map(grades.map(({ id }) => [id, questions])) }, missing: [] }
   }
 
   const reassigned = findReassigned(earlier?.setup ?? run.setup, run.setup)
+  const isReassigned = (id: string) => reassigned.some((line) => line.endsWith(`: ${id}`))
   const changes = grades
-    .filter(({ id, status }) => status === 'graded' && !reassigned.some((line) => line.endsWith(`: ${id}`)))
+    .filter(({ id, status }) => status === 'graded' && !isReassigned(id))
     .flatMap((grade) => {
       // The grades of other steps may be from another week, so a rise since then says nothing.
       const seen = same?.grades.has(grade.id) ? history.uploads.get(grade.id) : undefined
@@ -91,17 +79,49 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
     })
   const questionsOf = questionsAboutChanges(changes.filter(isOpen), grades, decided)
   const decisions = { ...decided, held: new Map(grades.map(({ id }) => [id, questionsOf(id)])) }
-  record(history, run, decisions, earlier)
-  return { decisions, vanished }
+  const absent = new Map(findAbsent(history, earlier, run).filter(([id]) => !isReassigned(id)))
+  const missing = run.students.flatMap(({ id, name }) => {
+    const written = absent.get(id)
+    const isGivenAway = [id, name].some((key) => decided.owners?.[key]?.includes(id) === false)
+    if (!written || isGivenAway) return []
+    return { id, name, lacking: written.paths ?? [], token: tokenOf('missing', [id, steps, written.run]) }
+  })
+  record(history, run, decisions, earlier, absent)
+  return { decisions, missing: missing.filter(isOpen) }
 }
 
-function record(history: History, run: GradedRun, decisions: Decisions, earlier: WrittenAssignment | undefined): void {
+/** The written grades of the students who have no upload now, each with the student's id. */
+function findAbsent(
+  history: History,
+  earlier: WrittenAssignment | undefined,
+  { steps, setup, uploads }: GradedRun,
+): [string, WrittenGrade][] {
+  if (earlier && earlier.steps.length !== steps.length) {
+    // More steps may also be the next assignment, for which a student need not have handed in.
+    const place = setup.column ?? setup.file
+    const isSamePlace = place !== undefined && place === (earlier.setup?.column ?? earlier.setup?.file)
+    if (earlier.steps.length > steps.length || !isSamePlace) return []
+  }
+  const inherited = [...history.inherited].filter(
+    ([, { rows }]) => includesAll(Object.keys(rows), steps) && steps.some((step) => rows[step]!.withShare > 0),
+  )
+  const written = earlier?.grades.size ? earlier.grades : new Map(inherited)
+  return [...written].filter(([id]) => !uploads.has(id))
+}
+
+function record(
+  history: History,
+  run: GradedRun,
+  decisions: Decisions,
+  earlier: WrittenAssignment | undefined,
+  absent: ReadonlyMap<string, WrittenGrade>,
+): void {
   const { steps, setup, grades, uploads, kit, hiddenTests } = run
   history.runs++
   const isPart = earlier !== undefined && earlier.steps.length > steps.length && earlier.setup?.file === setup.file
   const partOf = isPart ? (earlier.partOf ?? earlier.steps.join()) : undefined
-  const assignment: WrittenAssignment =
-    earlier?.steps.length === steps.length ? earlier : { steps, partOf, grades: new Map() }
+  const base = earlier?.steps.length === steps.length ? earlier : { steps, partOf }
+  const assignment: WrittenAssignment = { ...base, grades: new Map(absent) }
   history.assignments = [...history.assignments.filter((each) => each.steps.join() !== steps.join()), assignment]
 
   // A student who is held back keeps the earlier grade here, so that the next run asks again.
@@ -109,7 +129,8 @@ function record(history: History, run: GradedRun, decisions: Decisions, earlier:
   const held = grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0)
   for (const grade of grades.filter((each) => each.status === 'graded' && !held.includes(each))) {
     const upload = uploads.get(grade.id)!
-    assignment.grades.set(grade.id, { run: history.runs, kit, hiddenTests, upload, ...resultsOf(grade) })
+    const paths = run.paths.filter((path) => upload.sentAfterwards.includes(basename(path)))
+    assignment.grades.set(grade.id, { run: history.runs, kit, hiddenTests, upload, paths, ...resultsOf(grade) })
   }
 
   // Decisions that have changed no grade yet may be from the wrong file.
@@ -150,7 +171,7 @@ function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: Graded
 }
 
 /** The decisions and options that the earlier run had, and that the instructor has not deleted from their file. */
-function findLosses({ steps, setup: before }: WrittenAssignment, run: GradedRun): { text: string; token: string }[] {
+function findLosses({ steps, setup: before }: WrittenAssignment, run: GradedRun): Loss[] {
   const now = run.setup
   if (!before) return []
   // Other steps with a file and a column of their own are the next assignment, even if they overlap.
@@ -165,14 +186,8 @@ function findLosses({ steps, setup: before }: WrittenAssignment, run: GradedRun)
     const isEdited = isInFile && isSameFile
     return !isEdited && steps.some((step) => run.steps.includes(step) && !kept.includes(step))
   })
-  const texts = options.map(({ flag }) => `These steps were last graded with ${flag}, which this run lacks`)
-  if (lines.length > 0) {
-    texts.push(
-      `These steps were last graded with the decisions in ${basename(before.file!)}, and this run lacks some of ` +
-        `them (${listSome(lines)}). Name that file again`,
-    )
-  }
-  return texts.map((text) => ({ text, token: tokenOf('setup', [run.steps, before.run, text]) }))
+  const lost = [...options.map(({ flag }) => ({ flag })), ...(lines.length > 0 ? [{ file: before.file!, lines }] : [])]
+  return lost.map((what) => ({ ...what, token: tokenOf('setup', [run.steps, before.run, what]) }))
 }
 
 interface Context {
@@ -221,33 +236,31 @@ function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decis
       round((isChosen(visibleIdOf(step), decisions) ? withShare : points) * weightOf(step, decisions)),
     ) as [number, number]
     const cause = matters(earlier, next) ? causeOf(row) : undefined
-    return cause ? { cause, step, earlier, text: `${step} had ${earlier} points, and now has ${next}` } : []
+    return cause ? { cause, step, earlier, next } : []
   })
-  const changeOf = (cause: Cause, what: string, keep: string): Change => ({
+  const changeOf = (cause: Cause, what: Change['what']): Change => ({
     student: grade.id,
     cause,
-    text: cause === 'sent' ? `${what}: ${lacking.join(', ')} ${CAUSES.sent}` : `${what}. ${CAUSES[cause]}`,
-    token:
-      cause === 'kit' ? tokenOf(cause, [run.steps, run.kit]) : tokenOf(cause, [grade.id, written.run, now.name, what]),
-    keep,
+    what,
+    lacking: lacking.map((name) => written.paths?.find((path) => basename(path) === name) ?? name),
+    token: tokenOf(cause, cause === 'kit' ? [run.steps, run.kit] : [grade.id, written.run, now.name, what]),
   })
-  const changes = [...new Set(found.map(({ cause }) => cause))].map((cause) => {
-    const own = found.filter((each) => each.cause === cause)
-    const keep = pointsField(own.map(({ step, earlier }) => [step, earlier]))
-    return changeOf(cause, `Step ${own.map(({ text }) => text).join('; ')}`, keep)
-  })
+  const changes = [...new Set(found.map(({ cause }) => cause))].map((cause) =>
+    changeOf(cause, { steps: found.filter((each) => each.cause === cause) }),
+  )
 
   const { submitted: _time, due: _due, late: _late, changedAfterwards: _changed, ...untimed } = grade
   const [then, late] = [latenessOf({ ...untimed, ...written.times }, decisions), latenessOf(grade, decisions)]
-  // An inherited time may be that of any assignment.
-  if (before.name === '' || then.question || late.question || then.kept === late.kept) return changes
-  const what = `The late days were ${then.days}, and now are ${late.days}`
+  // An inherited time may be that of another assignment, unless all inherited results are for today's code.
+  const isOwnTime =
+    before.name !== '' || Object.values(before.steps).every(({ code }) => rows.some((row) => row.code === code))
+  if (!isOwnTime || then.question || late.question || then.kept === late.kept) return changes
   const hasLostTime = seen !== undefined && written.times.submitted !== undefined && grade.submitted === undefined
   // An added step can make a late attempt count.
   const hasNewSteps = Object.keys(now.steps).some((step) => !before.steps[step])
   const ofCode = rows.every(hasSameCode) ? 'time' : age > 0 || hasNewSteps ? undefined : 'order'
   const cause = hasLostTime ? 'roster' : matters(then.kept, late.kept) && (slip ?? ofCode)
-  return cause ? [...changes, changeOf(cause, what, `late_days: ${then.days}`)] : changes
+  return cause ? [...changes, changeOf(cause, { lateDays: { earlier: then.days, next: late.days } })] : changes
 }
 
 /** Positive if the first is newer, and 0 if nothing tells. */
@@ -263,45 +276,6 @@ function compareAge(now: Fingerprint, before: Fingerprint, seen: readonly Finger
   return positionOf(now) < positionOf(before) ? Math.min(byTime, 0) : byTime
 }
 
-/** A cause that several students share is one question. Returns a function that gives those of a student. */
-function questionsAboutChanges(changes: readonly Change[], grades: readonly SubmissionGrade[], decisions: Decisions) {
-  const names = new Map(grades.map(({ id, name }) => [id, name]))
-  const shared = new Map<Cause, Question>()
-  for (const cause of ['kit', 'download', 'roster'] as const) {
-    const all = changes.filter((change) => change.cause === cause)
-    if (new Set(all.map(({ student }) => student)).size < 2) continue
-    const details = all.map(({ student, text }) => `${names.get(student)}: ${text.replace(`. ${CAUSES[cause]}`, '')}`)
-    shared.set(cause, {
-      text: CAUSES[cause],
-      details,
-      lines: [acceptance(all.map(({ token }) => token))],
-      isAboutClass: true,
-    })
-  }
-  return (id: string): Question[] => {
-    const { upload } = decisions.students?.[id] ?? {}
-    const questions = changes
-      .filter(({ student }) => student === id)
-      .map(
-        ({ cause, text, token, keep }) =>
-          shared.get(cause) ?? {
-            text,
-            lines: [answerAbout(id, 'To keep the earlier grade:', keep, upload), acceptance([token])],
-          },
-      )
-    return [...new Set(questions)]
-  }
-}
-
-function acceptance(tokens: readonly string[]): LineToPaste {
-  return { label: 'To accept the change:', line: `accept: [${[...new Set(tokens)].join(', ')}]` }
-}
-
 function tokenOf(cause: string, subject: unknown): string {
   return `${cause}-${hashOf(subject).slice(0, 8)}`
-}
-
-function listSome(texts: readonly string[]): string {
-  const more = texts.length > MAX_LISTED ? [`and ${texts.length - MAX_LISTED} more`] : []
-  return [...texts.slice(0, MAX_LISTED), ...more].join('; ')
 }

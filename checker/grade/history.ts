@@ -19,10 +19,21 @@ export interface History {
   readonly inherited: Map<string, WrittenGrade>
   /** By student, in the order in which runs have met them. */
   readonly uploads: Map<string, Fingerprint[]>
+  /** By student: the uploads that came through a platform. */
+  readonly attempts: Map<string, Attempt[]>
   /** For each answer that names no upload, the names of the uploads that it has first met. */
   readonly firstMet: Map<string, string[]>
   /** The steps of the reports that are in the folder. */
   reported?: string
+}
+
+export interface Attempt {
+  readonly upload: Fingerprint
+  readonly times: Pick<SubmissionGrade, 'submitted' | 'late'>
+  /** The time of the newest file in the student's archives. */
+  readonly modifiedMs: number
+  /** The time of the first run that had this attempt. */
+  readonly seenMs: number
 }
 
 export interface WrittenAssignment {
@@ -52,6 +63,8 @@ export interface WrittenGrade {
   readonly kit: string
   readonly hiddenTests: string
   readonly upload: Fingerprint
+  /** The paths of the files that were sent afterwards, as the instructor has written them. */
+  readonly paths?: readonly string[]
   readonly times: Pick<SubmissionGrade, 'submitted' | 'due' | 'late'>
   /** The points from the tests, by row. */
   readonly rows: Readonly<
@@ -67,7 +80,7 @@ export function readHistory(folder: string | undefined): History {
   if (stored) return stored
   const results = folder ? openStore(folder).readAll() : []
   const inherited = new Map(results.map((grade) => [grade.id, inherit(grade)]))
-  return { runs: 0, assignments: [], inherited, uploads: new Map(), firstMet: new Map() }
+  return { runs: 0, assignments: [], inherited, uploads: new Map(), attempts: new Map(), firstMet: new Map() }
 }
 
 export function writeHistory(folder: string, history: History): void {
@@ -103,12 +116,13 @@ function inherit(grade: SubmissionGrade): WrittenGrade {
 }
 
 function parseHistory(text: string): History {
-  const { runs, assignments, inherited, uploads, firstMet, reported } = JSON.parse(text) as History
+  const { runs, assignments, inherited, uploads, attempts, firstMet, reported } = JSON.parse(text) as History
   return {
     runs,
     assignments: assignments.map((each) => ({ ...each, steps: [...each.steps], grades: new Map(each.grades) })),
     inherited: new Map(inherited),
     uploads: new Map(uploads),
+    attempts: new Map(attempts),
     firstMet: new Map(firstMet),
     ...(reported !== undefined && { reported }),
   }

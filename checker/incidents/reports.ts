@@ -36,9 +36,14 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
     ]),
   ])
   const notes = lines.flatMap(({ id, notes }) => notes.map((note) => `  ${id}: ${note}`))
+  for (const { text, details = [] } of answering.withoutRow ?? [])
+    notes.push(`  ${text}: ${details.map(plainLine).join('; ')}`)
   const sandbox = sandboxNote(rows.flatMap(({ grade }) => grade.labs))
   const questions = [
-    ...questionsAboutClass(rows.map(({ final }) => final)),
+    ...questionsAboutClass(
+      rows.map(({ final }) => final),
+      answering,
+    ),
     ...rows.flatMap(({ grade, final }) => withAnswers(grade.id, final, answering)),
   ]
   const answers = questions.flatMap(({ lines }) =>

@@ -141,6 +141,9 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
   )
   const { ambiguous, doubts } = findUnjudged({ combined, uncertain }, chosen)
   const used = new Set([first, ...[...chosen.values()].flatMap((files) => [...files.values()].map((v) => v.upload))])
+  // An upload still counts, and tells the time, if a mailed correction replaces all its files.
+  const corrected = combined.find((upload) => upload.work && !isSentAfterwards(upload))
+  if (corrected && [...used].every(isSentAfterwards)) used.add(corrected)
   const replaced = sorted.filter((upload) => !used.has(upload) && !upload.isAttachment).map(({ source }) => source)
   // The latest upload tells the time. It may be a partner's, which has no entry for this student's report.
   const students = combined.map((upload) => {

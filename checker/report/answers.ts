@@ -12,18 +12,21 @@ export interface Answering {
   readonly file?: string | undefined
   /** What the grades are based on: the submissions, steps, decisions and deadline, with a line for each. */
   readonly basis?: readonly string[]
+  /** The questions about students who have no row in this run's reports. */
+  readonly withoutRow?: readonly Question[]
   /** True if this run only repeats a graded one. */
   readonly isRepeat?: boolean
   readonly repeatCommand?: (student: string, step: string, seed: number) => string | undefined
 }
 
 /** Each question that concerns the whole class, once. */
-export function questionsAboutClass(finals: readonly FinalGrade[]): Question[] {
+export function questionsAboutClass(finals: readonly FinalGrade[], { withoutRow = [] }: Answering): Question[] {
   const all = finals.flatMap(({ asked }) => asked.filter(({ isAboutClass }) => isAboutClass))
-  return [...new Map(all.map((question) => [question.text, question])).values()].map((question) => {
+  const shared = [...new Map(all.map((question) => [question.text, question])).values()].map((question) => {
     const count = all.filter(({ text }) => text === question.text).length
     return { ...question, text: `${question.text}. This holds back ${counted(count, 'grade')}` }
   })
+  return [...shared, ...withoutRow]
 }
 
 /** The questions about one student. If a step and its hidden tests raise several, the lines follow the last one. */

@@ -45,7 +45,10 @@ export function classPage(
   answering: Answering = {},
 ): string {
   const questions = [
-    ...questionsAboutClass(rows.map(({ final }) => final)).map((question) => ['The class', questionCell(question)]),
+    ...questionsAboutClass(
+      rows.map(({ final }) => final),
+      answering,
+    ).map((question) => ['The class', questionCell(question)]),
     ...rows.flatMap(({ grade, final }) =>
       withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
     ),

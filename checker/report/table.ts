@@ -73,10 +73,14 @@ export function tableOf(
     for (const source of grade.replaced ?? []) lines.push(`    does not count: ${plainLine(source)}`)
     lines.push('')
   }
-  for (const question of questionsAboutClass(rows.map(({ final }) => final))) {
+  for (const question of questionsAboutClass(
+    rows.map(({ final }) => final),
+    answering,
+  )) {
     lines.push(`  ${paint.strong('The class')}`, ...questionLines(question, paint), '')
   }
-  if (rows.some(({ final }) => final.questions.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')
+  const hasQuestions = answering.withoutRow?.length || rows.some(({ final }) => final.questions.length > 0)
+  if (hasQuestions) lines.push(`  ${howToAnswer(answering)}`, '')
   const basis = (answering.basis ?? []).map(plainLine)
   const notes = [...basis, ...sandboxNote(grades.flatMap(({ labs }) => labs))].map((note) => `  ${note}`)
   const version = paint.quiet(`Brain & Muscle ${versionNumber()}`)

@@ -40,8 +40,8 @@ export interface ReportOptions {
   readonly roster?: Roster | undefined
   /** Students who have handed in, but whose work was left out of the run. */
   readonly unjudged?: readonly Student[]
-  /** The ids of the students who had a grade for these steps, and whose upload is missing now. */
-  readonly vanished?: readonly string[]
+  /** The students who had a grade for these steps, and whose upload is missing now. */
+  readonly missing?: readonly Student[]
   /** True if the reports in the folder are those of other steps. */
   readonly replacesOthers?: boolean
   /** Sentences about the run for the class page. */
@@ -97,12 +97,12 @@ export function writeReports(
 
 /** @param earlier the grades in the folder that are not from this run */
 function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrade[], options: ReportOptions): string[] {
-  const { decisions = {}, roster = [], unjudged = [], vanished = [] } = options
+  const { decisions = {}, roster = [], unjudged = [], missing = [] } = options
   const students: readonly Student[] = [...rows.map(({ grade }) => grade), ...unjudged]
   const nameOf = createNamer([...students, ...roster])
   const namesOf = (isMeant: (row: ClassRow) => boolean) => rows.filter(isMeant).map(({ grade }) => nameOf(grade))
   const ids = new Set(students.map(({ id }) => id))
-  const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id) && !vanished.includes(id)
+  const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id) && !missing.some((each) => each.id === id)
   const hasNoTime = ({ grade: { id, submitted, entry }, grade }: ClassRow) => {
     const own = decisions.students?.[id]
     // Canvas has no times, but marks late submissions.
@@ -114,9 +114,6 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     (decisions.due ?? due ?? decisions.students?.[id]?.late_days) === undefined
   const owned = Object.keys(decisions.owners ?? {})
   const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
-  const missing = (roster.length > 0 ? roster : earlier).filter(
-    ({ id }) => vanished.includes(id) && !leftOut.includes(id),
-  )
   const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
   const unused = [
     ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),

@@ -16,7 +16,7 @@ import { isHidden, visibleIdOf, withHiddenTests } from '../../checker/judge/hidd
 import type { Answering } from '../../checker/report/answers.ts'
 import { columnToFill } from '../../checker/report/gradebook.ts'
 import { plainLine } from '../../checker/report/plain-text.ts'
-import type { Decisions } from '../../checker/shared/decisions.ts'
+import type { Decisions, Subject } from '../../checker/shared/decisions.ts'
 import { ALL_INCIDENTS, isIncident } from '../../checker/shared/incident-steps.ts'
 import { answeringFor, describeBasis } from './answering.ts'
 import { OPTION_OF } from './assignment-file.ts'
@@ -48,7 +48,7 @@ export interface Task {
   readonly seed: number | undefined
   readonly answering: Answering
   readonly roster: Roster | undefined
-  readonly decisions: Decisions
+  readonly decisions: Decisions & Subject
   /** Undefined without a folder of results. */
   readonly reuse: Reuse | undefined
   readonly setup: Setup

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { questionAboutMissing } from '../../checker/grade/change-questions.ts'
 import { compareWithHistory, type GradedRun } from '../../checker/grade/falling-grades.ts'
 import { finalGrade } from '../../checker/grade/final-grade.ts'
 import { type History, includesAll, writeHistory } from '../../checker/grade/history.ts'
@@ -34,7 +35,7 @@ export interface Results {
 
 /** Returns sentences that say what was written, and the decisions with the questions about grades that have changed. */
 export async function writeResults(out: string, values: Flags, task: Task, results: Results) {
-  const { incidents, labs, steps, setup, asked, roster, answering } = task
+  const { incidents, labs, steps, setup, asked, roster } = task
   const { run, all, chosen, remarks, history, graded } = results
   const sentences: string[] = []
   const gradebook = values.gradebook && resolve(values.gradebook)
@@ -47,11 +48,16 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
 
   const isFirstRun = !history.assignments.some((each) => includesAll(each.steps, steps))
   const replacesOthers = history.reported !== steps.join()
-  const { decisions, vanished } = compareWithHistory(
-    history,
-    { ...graded, steps, setup, grades: reported },
-    run.decisions!,
-  )
+  const paths = task.decisions.submissions ?? values.submissions
+  const sources = new Set(all.flatMap(({ uploads = [] }) => uploads.map(({ source }) => source)))
+  // A stored result whose upload has another id by now is not a student of its own.
+  const students = roster ?? run.store!.readAll().filter(({ path, question }) => !question && !sources.has(path))
+  const compared = { ...graded, steps, setup, grades: reported, paths, students }
+  const { decisions, missing } = compareWithHistory(history, compared, run.decisions!)
+  const answering = {
+    ...task.answering,
+    withoutRow: missing.length > 0 ? [questionAboutMissing(missing, decisions)] : [],
+  }
   const { column } = values
   const reports = {
     decisions,
@@ -63,7 +69,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
     roster,
     unjudged,
     remarks,
-    vanished,
+    missing,
     replacesOthers,
   }
   sentences.push(...writeReports(out, reported, run.isolation, reports))
@@ -83,7 +89,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
   if (isFirstRun && values.inFile.length === 0 && values.format === 'table') {
     sentences.push('', describeAsFile(values, decisionsFile(values), programName()))
   }
-  return { sentences, decisions }
+  return { sentences, decisions, answering }
 }
 
 export function gradesOf(chosen: readonly Delivery[], grades: Grades): Grades {

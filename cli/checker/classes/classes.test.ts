@@ -110,7 +110,14 @@ function answersAbout(student: number, { told, number }: Assignment): string[] {
 function download({ told, number }: Assignment, variation?: Variation) {
   const order = <Item>(items: Item[]) => (variation === 'names the files in another order' ? items.toReversed() : items)
   const dueDay = 10 + 7 * number
-  const uploads = uploadsOf(told.weeks[number]!, stepsOf(number), dueDay)
+  const week = told.weeks[number]!
+  const isRepeated = variation === 'gets the same code from Ida, late' && week.works[2].event === 'one upload'
+  const ofIda =
+    variation === "loses Ida's uploads" ? [] : uploadsOf(week, stepsOf(number), dueDay + (isRepeated ? 3 : 0))
+  const uploads = [
+    ...uploadsOf(week, stepsOf(number), dueDay).filter(({ person }) => person.first !== 'Ida'),
+    ...ofIda.filter(({ person }) => person.first === 'Ida'),
+  ]
   const onPlatform = uploads.filter(
     ({ savedAs, time }) => !savedAs && (variation !== 'takes an earlier download' || time.getHours() <= 10),
   )
@@ -164,6 +171,7 @@ function expectTrue(
   cells: readonly (number | undefined)[],
   mayAsk = (_: number) => false,
 ) {
+  if (!cells.includes(undefined)) expect(printed).not.toContain('accept: [')
   for (const [student, cell] of cells.entries()) {
     if (cell === undefined && mayAsk(student)) continue
     const where = `week ${number}, ${PEOPLE[student]!.first}\n${printed}`
@@ -208,6 +216,7 @@ async function gradeWeek(told: Story, number: number, lastWeek: Assignment | und
     const again = later === 'grades the first week again' ? (lastWeek ?? settled) : settled
     const laterCells = await grade(again, later)
     expectTrue(again, laterCells, () => !HARMLESS_RUNS.some((harmless) => harmless === later))
+    if (later === "loses Ida's uploads") expect(printed).toContain('accept: [missing-')
     if (later === "names last week's column" && number > 0 && told.platform !== 'Moodle') {
       expect(laterCells, printed).toEqual(PEOPLE.map(() => undefined))
     }

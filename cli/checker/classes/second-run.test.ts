@@ -138,6 +138,43 @@ describe('a grade that was written', () => {
     expect(await run(`all.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
   })
 
+  it('offers the line of a missing correction, and still counts the upload that it corrects', async () => {
+    download({ 'Ann Lee.zip': labs(WRONG), 'Bob Ray.zip': labs(WRONG) })
+    put('mail/102.zip', labs(RIGHT, 2))
+    put('week.yaml', FILE.replace('all.zip', 'all.zip\n  - mail/102.zip'))
+    expect(await run()).toEqual({ 101: '5', 102: '15' })
+    expect(printed + read('results/102.txt')).not.toContain('does not count')
+    put('week.yaml', FILE)
+    await run()
+    await run()
+    expect(answer('under "submissions"')).toBe('- mail/102.zip')
+  })
+
+  it.each([
+    ['with a roster', FILE, FILE],
+    ['without a roster', FILE.split('gradebook')[0]!, FILE.split('gradebook')[0]!],
+    ['with an added step', FILE.replace('3.3, 3.4', '3.3'), FILE],
+  ])('is asked about until an answer if the whole upload is missing, %s', async (_, first, second) => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', first)
+    await run()
+    download({ 'leeann_101_1_labs.zip': labs(RIGHT) })
+    put('week.yaml', second)
+    for (const _ of [1, 2]) expect(await run()).toEqual({ 101: '15' })
+    expect(read('results/class.html')).toMatch(/Questions to you.*upload is missing now.*\(102\)/s)
+    add(answer('To accept the change'))
+    await run()
+    expect(printed).not.toContain('is missing')
+  })
+
+  it('is not missed if an edited line takes the upload away', async () => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', `${FILE}groups: [["101", "103"]]`)
+    await run()
+    put('week.yaml', `${FILE}owners: { "102": [] }`)
+    for (const _ of [1, 2]) expect([await run(), printed.includes('is missing')]).toEqual([{ 101: '15' }, false])
+  })
+
   it('counts also if a run with only one step has written it', async () => {
     annAndBob(WRONG, 1)
     put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
@@ -287,6 +324,12 @@ describe('a folder of version 1.0.0', () => {
     expect(await run(`all.zip 102.zip ${command}`)).toEqual({ 101: '13', 102: '15' })
   })
 
+  it('asks about a missing upload', async () => {
+    download({ 'leeann_LATE_101_1_labs.zip': labs(RIGHT) })
+    for (const _ of [1, 2]) await run(`all.zip ${command}`)
+    expect(printed).toMatch(/upload is missing now.*\n.*\(102\)/)
+  })
+
   it('protects its grades and decisions from the first run on', async () => {
     expect(await run(`all.zip 102.zip ${FLAGS}`)).toEqual({ 101: '?', 102: '?' })
     expect(await run(`all.zip ${command}`)).toEqual({ 101: '13', 102: '?' })
@@ -309,6 +352,40 @@ describe('late days', () => {
     })
     put('week.yaml', `${FILE}${LATE}\ndue: 2026-01-01T23:59\ntime_zone: Europe/Berlin`)
     expect(await run()).toEqual({ 101: '15', 102: '15', 103: '13.5' })
+  })
+
+  it('leave out a repeated attempt on Canvas, also after a mailed correction', async () => {
+    annAndBob(WRONG, 1)
+    put('week.yaml', FILE + LATE)
+    await run()
+    download({
+      'leeann_LATE_101_4_labs.zip': labs({ ...WRONG, 'queue.ts': '// for next week' }, 4),
+      'raybob_LATE_102_4_labs.zip': labs(RIGHT, 4),
+    })
+    expect(await run()).toEqual({ 101: '5', 102: '?' })
+    put('101.zip', labs({ 'filters/ports.ts': '// right' }, 5))
+    put('week.yaml', FILE.replace('all.zip', 'all.zip\n  - 101.zip') + LATE)
+    expect(await run()).toEqual({ 101: '15', 102: '?' })
+  })
+
+  it.each([
+    { attempt: 'has newer files with the same code', upload: labs(RIGHT, 4), firstRunDay: 9, points: '15' },
+    { attempt: 'is the same zip, after the first run', upload: labs(RIGHT), firstRunDay: 2, points: '15' },
+    { attempt: 'may be the one that was graded', upload: labs(RIGHT), firstRunDay: 9, points: '?' },
+    { attempt: 'has other code', upload: labs(WRONG, 4), firstRunDay: 2, points: '3.5' },
+    { attempt: 'meets results without a history', upload: labs(RIGHT, 4), firstRunDay: 2, points: '?' },
+  ])('give $points if a late attempt on Moodle $attempt', async ({ attempt, upload, firstRunDay, points }) => {
+    const grade = (zip: Buffer, time: string, today: number) => {
+      vi.spyOn(Date, 'now').mockReturnValue(timeOf(today, 12).getTime())
+      download({ 'Ann Lee_101_assignsubmission_file/labs.zip': zip })
+      const header = 'Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission)'
+      put('export.csv', `${header}\nParticipant 101,Ann Lee,Submitted,,100,${time}`)
+      return run(`all.zip ${FLAGS}`)
+    }
+    put('results/overrides.yaml', `${LATE}\ndue: 2026-01-01`)
+    await grade(labs(RIGHT), '2026-01-01T16:00', firstRunDay)
+    if (attempt.endsWith('without a history')) rmSync('results/.history')
+    for (const today of [10, 11]) expect(await grade(upload, '2026-01-04T16:00', today)).toEqual({ 101: points })
   })
 
   it.each([

@@ -40,13 +40,19 @@ const MISHAPS = [
 ] as const
 
 /** What the teacher does after a week's grades are complete. These must not lead to a question. */
-export const HARMLESS_RUNS = ['moves all files', 'grades one step again', 'grades the first week again'] as const
+export const HARMLESS_RUNS = [
+  'moves all files',
+  'grades one step again',
+  'grades the first week again',
+  'gets the same code from Ida, late',
+] as const
 /** After one of these, a grade may be held back. */
 const SLIPS = [
   'forgets the decisions',
   'forgets the mail',
   'forgets the hidden tests',
   'takes an earlier download',
+  "loses Ida's uploads",
   "names last week's column",
 ] as const
 export type LaterRun = (typeof HARMLESS_RUNS)[number] | (typeof SLIPS)[number]

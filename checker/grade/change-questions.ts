@@ -1,0 +1,119 @@
+/** The questions about the changes that `falling-grades.ts` finds. The instructor accepts a change by its `token`. */
+import { basename } from 'node:path'
+import { yamlText } from '#kit/yaml.ts'
+import type { Decisions, LineToPaste, Question, Subject } from '../shared/decisions.ts'
+import type { SubmissionGrade } from '../shared/results.ts'
+import { answerAbout, pointsField } from './pasted-answers.ts'
+
+const CAUSES = {
+  kit: 'The same code gets fewer points with this version of the kit',
+  download: 'The upload is older than the one that was graded before. Download the submissions again',
+  roster: 'The time of submission was known before, and is missing now. Name the roster again',
+  sent: 'was graded before, and is missing now. Name it with the submissions again',
+  code: 'The upload lacks code that was graded before. If an earlier upload has it, name that with the submissions',
+  order: 'The upload has changed, but nothing shows that it is newer than the one that was graded before',
+  same: 'The code has not changed. --again judges it once more',
+  time: 'The code has not changed, but its time of submission or its due date has',
+} as const
+export type Cause = keyof typeof CAUSES
+
+interface Difference {
+  readonly earlier: number
+  readonly next: number
+}
+
+export interface Change {
+  readonly student: string
+  readonly cause: Cause
+  readonly what:
+    | { readonly steps: readonly (Difference & { readonly step: string })[] }
+    | { readonly lateDays: Difference }
+  /** The paths that the instructor had named beside the download, and has left out now. */
+  readonly lacking: readonly string[]
+  readonly token: string
+}
+
+export type MissingUpload = Pick<SubmissionGrade, 'id' | 'name'> & Pick<Change, 'lacking' | 'token'>
+
+/** An option, or lines of decisions, that only the earlier run had. */
+export type Loss = Pick<Change, 'token'> &
+  ({ readonly flag: string } | { readonly file: string; readonly lines: readonly string[] })
+
+const MAX_LISTED = 5
+
+export function questionAboutLoss(loss: Loss): Question {
+  const what =
+    'flag' in loss
+      ? `${loss.flag}, which this run lacks`
+      : `the decisions in ${basename(loss.file)}, and this run lacks some of them (${listSome(loss.lines)}). Name that file again`
+  return { text: `These steps were last graded with ${what}`, lines: [acceptance([loss])], isAboutClass: true }
+}
+
+export function questionAboutMissing(missing: readonly MissingUpload[], decisions: Decisions): Question {
+  return {
+    text: 'These students were graded before, but their upload is missing now. Download or name their submissions again',
+    details: missing.map(({ id, name }) => (id === name ? id : `${name} (${id})`)),
+    lines: [...linesToRestore(missing, decisions), acceptance(missing, 'To accept the change, and give no grade:')],
+  }
+}
+
+/** A cause that several students share is one question. Returns a function that gives those of a student. */
+export function questionsAboutChanges(
+  changes: readonly Change[],
+  grades: readonly SubmissionGrade[],
+  decisions: Decisions,
+): (id: string) => Question[] {
+  const names = new Map(grades.map(({ id, name }) => [id, name]))
+  const shared = new Map<Cause, Question>()
+  for (const cause of ['kit', 'download', 'roster'] as const) {
+    const all = changes.filter((change) => change.cause === cause)
+    if (new Set(all.map(({ student }) => student)).size < 2) continue
+    const details = all.map((change) => `${names.get(change.student)}: ${describe(change)}`)
+    shared.set(cause, { text: CAUSES[cause], details, lines: [acceptance(all)], isAboutClass: true })
+  }
+  return (id) => {
+    const own = changes.filter(({ student }) => student === id)
+    return [...new Set(own.map((change) => shared.get(change.cause) ?? questionAboutChange(change, decisions)))]
+  }
+}
+
+function questionAboutChange(change: Change, decisions: Decisions): Question {
+  const { student, cause, what, lacking } = change
+  const { upload } = decisions.students?.[student] ?? {}
+  const keep =
+    'steps' in what
+      ? pointsField(what.steps.map(({ step, earlier }) => [step, earlier]))
+      : `late_days: ${what.lateDays.earlier}`
+  const lines = [answerAbout(student, 'To keep the earlier grade:', keep, upload), acceptance([change])]
+  if (cause !== 'sent') return { text: `${describe(change)}. ${CAUSES[cause]}`, lines }
+  return {
+    text: `${describe(change)}: ${lacking.map((path) => basename(path)).join(', ')} ${CAUSES.sent}`,
+    lines: [...linesToRestore([change], decisions), ...lines],
+  }
+}
+
+function describe({ what }: Change): string {
+  if ('lateDays' in what) return `The late days were ${what.lateDays.earlier}, and now are ${what.lateDays.next}`
+  const steps = what.steps.map(({ step, earlier, next }) => `${step} had ${earlier} points, and now has ${next}`)
+  return `Step ${steps.join('; ')}`
+}
+
+function linesToRestore(
+  changes: readonly Pick<Change, 'lacking'>[],
+  { submissions }: Decisions & Subject,
+): LineToPaste[] {
+  return [...new Set(changes.flatMap(({ lacking }) => lacking))].map((path) =>
+    submissions
+      ? { label: 'To grade it again, add this line under "submissions":', line: yamlText([path]).trim() }
+      : { label: 'To grade it again, add this path to the command:', line: path },
+  )
+}
+
+function acceptance(changes: readonly Pick<Change, 'token'>[], label = 'To accept the change:'): LineToPaste {
+  return { label, line: `accept: [${[...new Set(changes.map(({ token }) => token))].join(', ')}]` }
+}
+
+function listSome(texts: readonly string[]): string {
+  const more = texts.length > MAX_LISTED ? [`and ${texts.length - MAX_LISTED} more`] : []
+  return [...texts.slice(0, MAX_LISTED), ...more].join('; ')
+}
