@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { yamlText } from '#kit/yaml.ts'
 import type { Decisions, LineToPaste, Question, Subject } from '../shared/decisions.ts'
+import { hashOf } from '../shared/hash-of.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { answerAbout, pointsField } from './pasted-answers.ts'
 
@@ -35,18 +36,25 @@ export interface Change {
 
 export type MissingUpload = Pick<SubmissionGrade, 'id' | 'name'> & Pick<Change, 'lacking' | 'token'>
 
-/** An option, or lines of decisions, that only the earlier run had. */
-export type Loss = Pick<Change, 'token'> &
-  ({ readonly flag: string } | { readonly file: string; readonly lines: readonly string[] })
+export type SetupCause =
+  | { readonly kind: 'lost option'; readonly flag: string }
+  | { readonly kind: 'lost decisions'; readonly file: string; readonly lines: readonly string[] }
+  | { readonly kind: 'old steps'; readonly column: string }
+  | { readonly kind: 'old download'; readonly steps: readonly string[] }
+
+export interface SetupChange {
+  readonly causes: readonly SetupCause[]
+  readonly token: string
+}
 
 const MAX_LISTED = 5
 
-export function questionAboutLoss(loss: Loss): Question {
-  const what =
-    'flag' in loss
-      ? `${loss.flag}, which this run lacks`
-      : `the decisions in ${basename(loss.file)}, and this run lacks some of them (${listSome(loss.lines)}). Name that file again`
-  return { text: `These steps were last graded with ${what}`, lines: [acceptance([loss])], isAboutClass: true }
+export function tokenOf(cause: string, subject: unknown): string {
+  return `${cause}-${hashOf(subject).slice(0, 8)}`
+}
+
+export function questionAboutSetup(change: SetupChange): Question {
+  return { text: change.causes.map(describeSetup).join('. '), lines: [acceptance([change])], isAboutClass: true }
 }
 
 export function questionAboutMissing(missing: readonly MissingUpload[], decisions: Decisions): Question {
@@ -89,6 +97,25 @@ function questionAboutChange(change: Change, decisions: Decisions): Question {
   return {
     text: `${describe(change)}: ${lacking.map((path) => basename(path)).join(', ')} ${CAUSES.sent}`,
     lines: [...linesToRestore([change], decisions), ...lines],
+  }
+}
+
+function describeSetup(cause: SetupCause): string {
+  switch (cause.kind) {
+    case 'lost option':
+      return `These steps were last graded with ${cause.flag}, which this run lacks`
+    case 'lost decisions':
+      return (
+        `These steps were last graded with the decisions in ${basename(cause.file)}, and this run lacks some of ` +
+        `them (${listSome(cause.lines)}). Name that file again`
+      )
+    case 'old steps':
+      return `These steps were last graded for the column "${cause.column}". For a new assignment, change the steps`
+    case 'old download':
+      return (
+        `The same uploads were graded for ${cause.steps.join(', ')}, and nobody has begun the new steps. ` +
+        "Name this assignment's download"
+      )
   }
 }
 

@@ -11,18 +11,19 @@ import { basename } from 'node:path'
 import type { Fingerprint } from '../intake/fingerprint.ts'
 import { isHidden, visibleIdOf } from '../judge/hidden-tests.ts'
 import type { Decisions } from '../shared/decisions.ts'
-import { hashOf } from '../shared/hash-of.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
 import {
   type Cause,
   type Change,
-  type Loss,
   type MissingUpload,
-  questionAboutLoss,
+  questionAboutSetup,
   questionsAboutChanges,
+  tokenOf,
 } from './change-questions.ts'
+import { findSetupChange } from './changed-setup.ts'
 import { finalGrade } from './final-grade.ts'
 import {
+  type GradedRun,
   type History,
   includesAll,
   resultsOf,
@@ -33,18 +34,6 @@ import {
 import { latenessOf } from './late-days.ts'
 import { isChosen } from './partial-credit.ts'
 import { isListed, round, weightOf } from './weights.ts'
-
-export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
-  readonly steps: readonly string[]
-  readonly setup: Setup
-  readonly grades: readonly SubmissionGrade[]
-  /** By student. */
-  readonly uploads: ReadonlyMap<string, Fingerprint>
-  /** The paths of the submissions, as the instructor has written them. */
-  readonly paths: readonly string[]
-  /** The students on the roster or, without one, in the folder of results. */
-  readonly students: readonly Pick<SubmissionGrade, 'id' | 'name'>[]
-}
 
 export interface Compared {
   /** With the questions about the changes. */
@@ -61,9 +50,9 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
   // A lost option can explain all other changes, so it is asked first.
-  const losses = earlier ? findLosses(earlier, run).filter(isOpen) : []
-  if (losses.length > 0) {
-    const questions = losses.map(questionAboutLoss)
+  const setupChange = findSetupChange(history.assignments, earlier, run)
+  if (setupChange && isOpen(setupChange)) {
+    const questions = [questionAboutSetup(setupChange)]
     return { decisions: { ...decided, held: new Map(grades.map(({ id }) => [id, questions])) }, missing: [] }
   }
 
@@ -170,26 +159,6 @@ function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: Graded
   return whole ?? parts.find((largest) => parts.every((each) => includesAll(largest.steps, each.steps)))
 }
 
-/** The decisions and options that the earlier run had, and that the instructor has not deleted from their file. */
-function findLosses({ steps, setup: before }: WrittenAssignment, run: GradedRun): Loss[] {
-  const now = run.setup
-  if (!before) return []
-  // Other steps with a file and a column of their own are the next assignment, even if they overlap.
-  const isNarrowed = includesAll(steps, run.steps)
-  const hasSameColumn = now.column !== undefined && now.column === before.column
-  if (steps.length !== run.steps.length && !hasSameColumn && !(isNarrowed && now.file === undefined)) return []
-
-  const isSameFile = now.file !== undefined && now.file === before.file
-  const lines = isSameFile ? [] : before.lines.filter((line) => !now.lines.includes(line))
-  const options = before.options.filter(({ flag, steps, isInFile }) => {
-    const kept = now.options.find((each) => each.flag === flag)?.steps ?? []
-    const isEdited = isInFile && isSameFile
-    return !isEdited && steps.some((step) => run.steps.includes(step) && !kept.includes(step))
-  })
-  const lost = [...options.map(({ flag }) => ({ flag })), ...(lines.length > 0 ? [{ file: before.file!, lines }] : [])]
-  return lost.map((what) => ({ ...what, token: tokenOf('setup', [run.steps, before.run, what]) }))
-}
-
 interface Context {
   readonly run: GradedRun
   readonly decisions: Decisions
@@ -219,6 +188,13 @@ function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decis
     const isUnwritten =
       row.status === 'not begun' || (row.status === 'begun' && written.rows[row.step]!.status !== 'begun')
     if (slip) return slip
+    // A second correction was saved under the name of the first, and lacks the files of the first.
+    if (
+      now.timed === before.timed &&
+      before.steps[step]?.sent?.some((path) => !now.steps[step]!.sent?.includes(path))
+    ) {
+      return 'code'
+    }
     if (isUnwritten || now.steps[step]!.files < (before.steps[step]?.files ?? 0)) return 'code'
     return age > 0 ? undefined : 'order'
   }
@@ -274,8 +250,4 @@ function compareAge(now: Fingerprint, before: Fingerprint, seen: readonly Finger
   // are in another file than the code.
   const positionOf = ({ name }: Fingerprint) => seen.findIndex((each) => each.name === name)
   return positionOf(now) < positionOf(before) ? Math.min(byTime, 0) : byTime
-}
-
-function tokenOf(cause: string, subject: unknown): string {
-  return `${cause}-${hashOf(subject).slice(0, 8)}`
 }

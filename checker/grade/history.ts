@@ -72,6 +72,19 @@ export interface WrittenGrade {
   >
 }
 
+/** The run that is compared with the history. */
+export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
+  readonly steps: readonly string[]
+  readonly setup: Setup
+  readonly grades: readonly SubmissionGrade[]
+  /** By student. */
+  readonly uploads: ReadonlyMap<string, Fingerprint>
+  /** The paths of the submissions, as the instructor has written them. */
+  readonly paths: readonly string[]
+  /** The students on the roster or, without one, in the folder of results. */
+  readonly students: readonly Pick<SubmissionGrade, 'id' | 'name'>[]
+}
+
 const FILE = '.history'
 
 /** Without a folder of results, the history is empty. */

@@ -22,8 +22,16 @@ export interface Fingerprint {
   readonly sentAfterwards: readonly string[]
   /** Numbers that grow with each upload, the most reliable first. 0 is unknown. */
   readonly order: readonly number[]
-  /** For each step of the assignment: a hash of its files and their helpers, and how many of its files have arrived. */
-  readonly steps: Readonly<Record<string, { readonly code: string; readonly files: number }>>
+  readonly steps: Readonly<Record<string, StepCode>>
+}
+
+interface StepCode {
+  /** A hash of the step's files and their helpers. */
+  readonly code: string
+  /** How many of the step's files have arrived. */
+  readonly files: number
+  /** The paths of the files and helpers that were sent afterwards. */
+  readonly sent?: readonly string[]
 }
 
 const NAME_LENGTH = 8
@@ -66,11 +74,14 @@ function hashOfUpload({ work, files, unread, source, student }: Upload): string 
   return hashes.length > 0 ? hashOf(hashes) : undefined
 }
 
-function codeOf({ work }: Delivery, lab: Lab, step: Step): Fingerprint['steps'][string] {
+function codeOf({ work, uploads = [] }: Delivery, lab: Lab, step: Step): StepCode {
   const files = new Map([...(work?.get(lab.name) ?? [])].map(([path, file]) => [path, { file }]))
   const paths = [...step.files, ...helpersOf(step, lab, files)].filter((path) => files.has(path))
+  const mailed = new Set(uploads.filter(isSentAfterwards).flatMap((upload) => upload.files.map(({ file }) => file)))
+  const sent = paths.filter((path) => mailed.has(files.get(path)!.file))
   return {
     code: hashOf(paths.map((path) => [path, readNote(files.get(path)!.file)?.replaceAll('\r\n', '\n')])),
     files: step.files.filter((path) => files.has(path)).length,
+    ...(sent.length > 0 && { sent }),
   }
 }

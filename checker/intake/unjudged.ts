@@ -16,7 +16,16 @@ import { isBackup, originalFile, withoutTextEnding } from './copy-names.ts'
 import type { SubmittedFile } from './find-code.ts'
 import type { Upload } from './found-submission.ts'
 import { readNote } from './take-in.ts'
-import { type ChosenFiles, follows, helpersOf, modifiedMsOf, readContent, replaces, type Version } from './versions.ts'
+import {
+  type ChosenFiles,
+  follows,
+  helpersOf,
+  isSentAfterwards,
+  modifiedMsOf,
+  readContent,
+  replaces,
+  type Version,
+} from './versions.ts'
 
 /** Of one step. Further reasons do not help the instructor. */
 const MAX_DOUBTS = 3
@@ -55,6 +64,7 @@ export function findUnjudged(arrived: Arrived, chosen: ReadonlyMap<Lab, ChosenFi
 function findInLab({ combined, uncertain }: Arrived, lab: Lab, chosen: ChosenFiles, labs: readonly Lab[]): Unjudged {
   const uploads = [...combined, ...uncertain]
   const ambiguous = new Map<string, AmbiguousFile>()
+  const oldCorrections = new Map<string, Doubt>()
   const texts = new Map(lab.steps.map(({ id }) => [id, new Set<string>()]))
   const ask = (steps: readonly Step[], upload: Upload, text: string) => {
     const whole = uncertain.includes(upload) ? `${text}. ${howToAssign(upload)}` : text
@@ -88,10 +98,19 @@ function findInLab({ combined, uncertain }: Arrived, lab: Lab, chosen: ChosenFil
       const isCopy = isCombined && isPlacedAs(other, path) && steps.some((step) => step.files.includes(path))
       if (isCopy) ambiguous.set(path, { path, steps: steps.map(({ id }) => id) })
       else ask(steps, other.upload, `${describe(other)} was not judged, but may be a version of ${path}`)
+      if (isCopy && version && isOldCorrection(version, other)) {
+        const text = `${path} was taken from ${basename(version.upload.path)}, but the student's upload has a newer version`
+        for (const { id } of steps) oldCorrections.set(id, { step: id, text, onlyIf: 'passed' })
+      }
     }
   }
   const doubts = [...texts].flatMap(([step, all]) => [...all].map((text): Doubt => ({ step, text, onlyIf: 'failed' })))
-  return { ambiguous: [...ambiguous.values()], doubts }
+  return { ambiguous: [...ambiguous.values()], doubts: [...doubts, ...oldCorrections.values()] }
+}
+
+/** Such a correction may be left over from last week, and then earns points for code that the student has replaced. */
+function isOldCorrection(judged: Version, other: Version): boolean {
+  return isSentAfterwards(judged.upload) && follows(judged.upload, other.upload) && !replaces(judged, other)
 }
 
 /** Of an archive that cannot be read, only a later upload with all of the step tells that it no longer matters. */

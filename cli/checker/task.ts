@@ -137,7 +137,7 @@ function narrow({ narrowed = [], overrides }: Flags, catalog: readonly Lab[], st
 function setupOf(values: Flags, labs: readonly Lab[], decisions: Decisions, column: string | undefined): Setup {
   const path = decisionsFile(values)
   const rows = labs.flatMap((lab) => lab.steps)
-  const option = (name: 'star-bonus' | 'hidden', affected: readonly Step[]) => ({
+  const option = (name: 'star-bonus' | 'hidden' | 'roster' | 'gradebook', affected: readonly Step[]) => ({
     flag: `--${name}`,
     steps: values[name] ? affected.map(({ id }) => visibleIdOf(id)) : [],
     isInFile: values.inFile.includes(name),
@@ -161,6 +161,7 @@ function setupOf(values: Flags, labs: readonly Lab[], decisions: Decisions, colu
         'hidden',
         rows.filter(({ id }) => isHidden(id)),
       ),
+      { ...option(values.roster ? 'roster' : 'gradebook', rows), flag: '--roster' },
     ],
     column,
   }

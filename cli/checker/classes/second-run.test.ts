@@ -175,6 +175,24 @@ describe('a grade that was written', () => {
     for (const _ of [1, 2]) expect([await run(), printed.includes('is missing')]).toEqual([{ 101: '15' }, false])
   })
 
+  it('is held back if a second correction is saved over the first', async () => {
+    annAndBob(WRONG, 1)
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    await run(`all.zip 102.zip ${FLAGS}`)
+    put('102.zip', labs({ 'tolerations.ts': '// right again' }, 3))
+    expect(await run(`all.zip 102.zip ${FLAGS}`)).toEqual({ 101: '5', 102: '?' })
+  })
+
+  it.each([
+    ['Ann Lee.zip', { 'Ann Lee': '?' }],
+    ['leeann_101_1_labs.zip', { 101: '15' }],
+  ])('needs the roster again only if the id depends on it: %s', async (name, points) => {
+    put(`all/${name}`, labs(RIGHT))
+    put('all/raybob_102_1_labs.zip', labs(RIGHT))
+    await run(`all ${FLAGS}`)
+    expect(await run('all --step 3.3,3.4 --out results')).toMatchObject(points)
+  })
+
   it('counts also if a run with only one step has written it', async () => {
     annAndBob(WRONG, 1)
     put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
@@ -270,6 +288,35 @@ describe('a grade that was written', () => {
     expect(await run('next.yaml')).toEqual({ 101: '?' })
     expect(printed).toContain('The column "Grade 0" was written for 3.3, 3.4')
     expect(readdirSync('results').filter((name) => /^102|zip$/.test(name))).toEqual(['102.json'])
+  })
+})
+
+describe("a copy of last week's file", () => {
+  const withMail = FILE.replace('all.zip', 'all.zip\n  - 102.zip')
+  const copy = withMail.replace('Grade 0', 'Grade 1')
+  beforeEach(async () => {
+    annAndBob(WRONG, 1)
+    put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
+    put('week.yaml', withMail)
+    await run()
+  })
+
+  it.each([
+    ['steps', '3.3, 3.4', 'last graded for the column "Grade 0"', '15'],
+    ['download', '3.1, 3.4', 'The same uploads were graded for 3.3, 3.4', '5'],
+  ])('raises one question if it keeps the %s', async (_, steps, question, ofBob) => {
+    put('copy.yaml', copy.replace('3.3, 3.4', steps))
+    for (const _ of [1, 2]) expect(await run('copy.yaml')).toEqual({ 101: '?', 102: '?' })
+    expect(printed).toContain(question)
+    add(answer('To accept the change'), 'copy.yaml')
+    for (const _ of [1, 2]) expect(await run('copy.yaml')).toEqual({ 101: '5', 102: ofBob })
+  })
+
+  it('raises a question if it keeps a correction that hides newer code', async () => {
+    annAndBob({ ...WRONG, ...codeOf('3.1') }, 8)
+    put('copy.yaml', copy.replace('3.3, 3.4', '3.1, 3.3'))
+    expect(await run('copy.yaml')).toEqual({ 101: '10', 102: '?' })
+    expect(printed).toContain('filters/ports.ts was taken from 102.zip')
   })
 })
 
