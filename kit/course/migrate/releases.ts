@@ -1,4 +1,4 @@
-/** The commit of each release by its version, the newest first. docs/authoring.md lists what is kept for each. */
+/** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
   '1.0.0': '9e4acb12',
   '0.12.0': '2ad227ea',

@@ -4,6 +4,10 @@
  */
 const MOVED: Readonly<Record<string, string>> = {
   'architecture.html#data-and-identities': 'architecture.html#identities',
+  'authoring.html#exporting-a-module': 'maintaining.html#exporting-a-module',
+  'authoring.html#following-upstream': 'maintaining.html#following-upstream',
+  'authoring.html#recording-a-release': 'maintaining.html#recording-a-release',
+  'authoring.html#what-was-green-stays-green': 'maintaining.html#what-was-green-stays-green',
   'benchmarks.html#a-cluster-under-faults': 'benchmarks.html#benchmarks-without-figures',
   'benchmarks.html#api-server': 'benchmarks.html#benchmarks-without-figures',
   'benchmarks.html#grading': 'grading-reference.html#how-long-it-takes',
@@ -59,6 +63,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'grading.html#whom-you-can-grade': 'grading-reference.html#sandboxes',
   'grading.html#your-decisions': 'grading-reference.html#your-decisions',
   'kit.html#cluster': 'kit.html',
+  'kit.html#packages': 'maintaining.html#packages',
   'kit.html#testing': 'kit.html',
   'kit.html#verification': 'kit.html#tests',
   'kit.html#workshop': 'kit.html#cli',

@@ -56,7 +56,11 @@ const AFTER_LABS = {
   ),
   'Run a cluster': docs('cluster', 'own-app', 'dashboard', 'compatibility', 'security'),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
-  Contribute: [...docs('authoring', 'architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
+  Contribute: [
+    ...docs('authoring', 'maintaining', 'architecture', 'checks', 'benchmarks'),
+    'kit/README.md',
+    'checker/README.md',
+  ],
 }
 
 export function readGuidePages(root: string): GuidePage[] {
