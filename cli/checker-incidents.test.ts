@@ -1,6 +1,8 @@
 /**
  * Hand-ins of incidents go the way of all submissions. The command runs as it does for an instructor. Only the replay
  * is a stand-in, which takes a patch for a repair: `checker/incidents/replay.test.ts` has real ones.
+ *
+ * @module-tag slow
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -3,6 +3,8 @@
  * instructor is asked.
  *
  * The command runs as it does for an instructor. Only the judge is a stand-in, which knows right code by its text.
+ *
+ * @module-tag early
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

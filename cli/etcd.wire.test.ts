@@ -1,4 +1,8 @@
-/** `npm run etcd` from the outside: what it prints, what it serves, what it leaves behind. */
+/**
+ * `npm run etcd` from the outside: what it prints, what it serves, what it leaves behind.
+ *
+ * @module-tag slow
+ */
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer } from 'node:net'

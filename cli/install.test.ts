@@ -1,4 +1,8 @@
-/** Packages are brought up to date by themselves; a learner without a network keeps those that were there. */
+/**
+ * Packages are brought up to date by themselves; a learner without a network keeps those that were there.
+ *
+ * @module-tag slow
+ */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {

@@ -1,4 +1,8 @@
-/** The gate of the lessons. It prints the words and the new lines of each. */
+/**
+ * The gate of the lessons. It prints the words and the new lines of each.
+ *
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

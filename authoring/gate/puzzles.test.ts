@@ -1,4 +1,8 @@
-/** The gate for puzzles. It plays right and wrong lines with the modules and the linker that a page uses. */
+/**
+ * The gate for puzzles. It plays right and wrong lines with the modules and the linker that a page uses.
+ *
+ * @module-tag slow
+ */
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

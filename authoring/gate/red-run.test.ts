@@ -1,7 +1,7 @@
 /**
  * Every step fails on the stubs, and names the parts to write.
  *
- * @module-tag early
+ * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'

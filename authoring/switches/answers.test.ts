@@ -1,4 +1,8 @@
-/** People copy the answers of the chapters, so these must also work in situations that the chapters do not show. */
+/**
+ * People copy the answers of the chapters, so these must also work in situations that the chapters do not show.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

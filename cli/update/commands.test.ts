@@ -1,4 +1,8 @@
-/** The commands of the documentation, run as a learner runs them: in a clone of a version that knows nothing of updates. */
+/**
+ * The commands of the documentation, run as a learner runs them: in a clone of a version that knows nothing of updates.
+ *
+ * @module-tag slow
+ */
 import { execFileSync, execSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

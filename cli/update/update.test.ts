@@ -1,4 +1,9 @@
-/** An update of small clones: what git has afterwards, and what lies in the folder. */
+/**
+ * An update of small clones: what git has afterwards, and what lies in the folder.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

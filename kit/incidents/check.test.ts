@@ -1,4 +1,8 @@
-/** The engine, with the smallest incident that has traffic, a fault and a repair. */
+/**
+ * The engine, with the smallest incident that has traffic, a fault and a repair.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'

@@ -1,4 +1,8 @@
-/** A beginner's mistakes, each as an edit of a small component, and what the learner is told about them. */
+/**
+ * A beginner's mistakes, each as an edit of a small component, and what the learner is told about them.
+ *
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { readDiagnostics } from '#course/diagnostics/read-diagnostics.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'

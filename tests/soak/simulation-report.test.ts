@@ -1,4 +1,8 @@
-/** A mistake in a whole simulated cluster is found, shrunk and told. */
+/**
+ * A mistake in a whole simulated cluster is found, shrunk and told.
+ *
+ * @module-tag slow
+ */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'

@@ -1,4 +1,8 @@
-/** Copied code is found by its structure. The submissions are made from a real lab's solution. */
+/**
+ * Copied code is found by its structure. The submissions are made from a real lab's solution.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

@@ -2,6 +2,8 @@
  * Generated classes, from the download to `gradebook.csv`: each grade is the true one, or is held back with a question.
  *
  * A failure prints its seed and the smallest story. SEED=… tries other classes, and CLASSES=2000 more of them.
+ *
+ * @module-tag slow
  */
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,8 @@
-/** The teacher's side of a term: an assignment's file, later runs, and mistakes in the teacher's own files. */
+/**
+ * The teacher's side of a term: an assignment's file, later runs, and mistakes in the teacher's own files.
+ *
+ * @module-tag slow
+ */
 import {
   existsSync,
   mkdirSync,

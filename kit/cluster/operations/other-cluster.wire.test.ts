@@ -1,4 +1,8 @@
-/** A learner's ~/.kube/config names a cluster at work. A server on this machine stands in for it. */
+/**
+ * A learner's ~/.kube/config names a cluster at work. A server on this machine stands in for it.
+ *
+ * @module-tag slow
+ */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'

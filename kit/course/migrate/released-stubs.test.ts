@@ -1,4 +1,8 @@
-/** What this version promises to those who began with a release. */
+/**
+ * What this version promises to those who began with a release.
+ *
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

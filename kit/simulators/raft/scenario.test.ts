@@ -1,5 +1,7 @@
 /**
  * The report of a failed simulation: a page, and a message with the path of the page and the command to repeat the run.
+ *
+ * @module-tag slow
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -1,4 +1,9 @@
-/** The terminal's player survives whatever the learner's file is or does, and the next run is not affected. */
+/**
+ * The terminal's player survives whatever the learner's file is or does, and the next run is not affected.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
