@@ -163,7 +163,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
   })
 
   it('warns in the overview of an import that the checker refuses', async () => {
-    edit('add.ts', `import '../package.json'\n${small.add.replace('a + b', 'a - b')}`)
+    edit('add.ts', `import '../../../package.json'\n${small.add.replace('a + b', 'a - b')}`)
     expect((await inSmall('lab')).stdout).toContain('add.ts imports ../../../package.json')
   })
 
