@@ -48,3 +48,13 @@ it('shows the last call that has printed, from its beginning', () => {
   const lines = briefReport('  ✖ 3.1', [printed], paint, 80, { rows: ROWS, columns: 80 })
   expect(lines.join('\n')).toMatch(/Printed +\{\n +name: 'last'/)
 })
+
+it('leaves room for the fault beside two values that the terminal wraps many times', () => {
+  const all = [
+    ['Your code', ['a'.repeat(700)]],
+    ['Expected', ['b'.repeat(700)]],
+    ['Fault in', ['pop']],
+  ] as const
+  const report = briefReport('verdict', all, createPaint(false), 80, { rows: 20, columns: 80 })
+  expect(report.join('\n')).toMatch(/Your code +a+…\n +Expected +b+…\n +Fault in +pop/)
+})

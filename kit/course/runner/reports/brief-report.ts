@@ -37,7 +37,8 @@ export interface Room {
 /** @param verdict the line of the step */
 export function briefReport(verdict: string, all: readonly Row[], paint: Paint, width: number, room: Room): string[] {
   const head = [paint.quiet('  In brief. Scroll up for the whole report.'), verdict]
-  const linesOf = (row: Row) => indent(rows([row], paint, width - 8), 6)
+  const share = Math.max(1, Math.floor((room.rows - head.length) * FIRST_SHARE))
+  const linesOf = (row: Row) => indent(rows([row], paint, width - 8), 6).map((line) => cut(line, share * room.columns))
   const entries = all.map((row, index) => ({
     // A row without a label continues the one above it.
     label: row[0] || (all[index - 1]?.[0] ?? ''),
@@ -48,18 +49,18 @@ export function briefReport(verdict: string, all: readonly Row[], paint: Paint, 
   const rank = (label: string) => (BY_IMPORTANCE.includes(label) ? BY_IMPORTANCE.indexOf(label) : BY_IMPORTANCE.length)
   const ranked = entries.toSorted((a, b) => rank(a.label) - rank(b.label))
   const report = () => [...head, ...entries.flatMap(({ shown }) => shown)]
-  const share = Math.max(1, Math.floor((room.rows - head.length) * FIRST_SHARE))
 
   for (const limit of [share, room.rows]) {
     for (const entry of ranked) {
       // A difference stands for two rows: the learner's value and the expected one.
       const isDifference = entry.label === 'Difference'
-      for (let count = Math.min(entry.lines.length, isDifference ? 2 * limit : limit); count >= 0; count--) {
+      const maxHeight = isDifference ? 2 * limit : limit
+      for (let count = Math.min(entry.lines.length, maxHeight); count >= 0; count--) {
         const { label, text } = entry
         const lines =
           label === 'Printed' && typeof text !== 'string' ? linesOf([label, lastCalls(text, count)]) : entry.lines
         entry.shown = isDifference ? changedLines(lines, count) : firstLines(lines, count)
-        if (heightOf(report(), room.columns) <= room.rows) break
+        if (heightOf(entry.shown, room.columns) <= maxHeight && heightOf(report(), room.columns) <= room.rows) break
       }
     }
   }
@@ -69,6 +70,10 @@ export function briefReport(verdict: string, all: readonly Row[], paint: Paint, 
 /** The rows of a terminal that these lines take. It breaks those that are too long. */
 export function heightOf(lines: readonly string[], columns: number): number {
   return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(visibleWidth(line) / columns)), 0)
+}
+
+function cut(line: string, length: number): string {
+  return visibleWidth(line) <= length ? line : `${stripAnsi(line).slice(0, length - 1)}…`
 }
 
 function firstLines(lines: readonly string[], count: number): string[] {

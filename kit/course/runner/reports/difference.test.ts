@@ -184,11 +184,8 @@ describe('the difference between two values', () => {
       { a: 'x'.repeat(40), b: 'y'.repeat(40), message },
     ],
     ['a field with another text', { a: 'x'.repeat(60), message: 'no' }, { a: 'x'.repeat(60), message }],
-  ])('of %s has the whole expected value, in lines that fit', (_, actual, expected) => {
-    const lines = shown(actual, expected).split('\n')
-    const joined = lines.map((line) => line.slice(12).replace(/^- /, '')).join('')
-    expect(joined.replaceAll('\\"', '"')).toContain(message)
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(72)
+  ])('of %s has the whole expected value, in one line that can be pasted', (_, actual, expected) => {
+    expect(shown(actual, expected).replaceAll('\\"', '"')).toContain(message)
   })
 
   it('keeps the lines of a text', () => {

@@ -16,6 +16,8 @@ const MAX_OBJECT = 14
 const AROUND = 3
 /** More than this is no longer read; the whole is one `npm run lab 3.2 -- --json` away. */
 const MAX_LINES = 40
+/** A longer line would fill half a screen. */
+const MAX_LINE_LENGTH = 720
 /** In shorter values, the eye finds the difference by itself. */
 const POINT_FROM = 30
 /** Fields that say which of many objects this is. */
@@ -29,8 +31,8 @@ export function showDifference(actual: string, expected: string, paint: Paint, w
   if (isOneLineEach && canBeCut(right[0]!, yours[0]!, width)) return oneLineEach(yours[0]!, right[0]!, paint, width)
   if (yours.length === 1 || right.length === 1) {
     return [
-      ['Your code', wrapped(yours.map(visible), paint, width).map(paint.bad)],
-      ['Expected', wrapped(right, paint, width).map(paint.good)],
+      ['Your code', unbroken(yours.map(visible), paint).map(paint.bad)],
+      ['Expected', unbroken(right, paint).map(paint.good)],
     ]
   }
   const legend = `${paint.good('- expected')}   ${paint.bad('+ your code')}`
@@ -69,7 +71,7 @@ function inSurroundings(lines: readonly ComparedLine[], paint: Paint, width: num
   const shown = linesToShow(lines)
   const printed: string[] = []
   for (const [index, line] of lines.entries()) {
-    if (shown.has(index)) printed.push(...printLine(lines, index, paint, width - 2))
+    if (shown.has(index)) printed.push(printLine(lines, index, paint, width - 2))
     else if (shown.has(index - 1) || index === 0) printed.push(paint.quiet(`  ${indentationOf(line)}…`))
   }
   if (printed.length <= MAX_LINES) return printed
@@ -122,13 +124,13 @@ function indentationOf({ text }: ComparedLine): string {
   return /^ */.exec(text)![0]
 }
 
-function printLine(lines: readonly ComparedLine[], index: number, paint: Paint, width: number): string[] {
+function printLine(lines: readonly ComparedLine[], index: number, paint: Paint, width: number): string {
   const { in: side, text } = lines[index]!
-  if (side === 'both') return [`  ${cutEnd(text, width)}`]
+  if (side === 'both') return `  ${cutEnd(text, width)}`
   const other = counterpart(lines, index) ?? ''
   const cut = cutAfterName(text, firstDifference(text, other), width)
-  const shown = cut.includes(differingPart(text, other)) ? [cut] : wrapped([text], paint, width)
-  return shown.map((line) => (side === 'old' ? paint.good(`- ${line}`) : paint.bad(`+ ${line}`)))
+  const shown = cut.includes(differingPart(text, other)) ? cut : cutEnd(text, MAX_LINE_LENGTH)
+  return side === 'old' ? paint.good(`- ${shown}`) : paint.bad(`+ ${shown}`)
 }
 
 /**
@@ -165,13 +167,13 @@ function canBeCut(expected: string, actual: string, width: number): boolean {
   return cut.text.includes(differingPart(expected, actual))
 }
 
-/** Long lines go on in the next line, at a space if there is one: their end may be the value that the learner needs. */
-function wrapped(lines: readonly string[], paint: Paint, width: number): readonly string[] {
-  const piece = new RegExp(`.{1,${width}}$|.{${Math.ceil(width / 2)},${width - 1}} |.{1,${width}}`, 'g')
-  return cutRun(
-    lines.flatMap((line) => line.match(piece) ?? ['']),
-    paint,
-  )
+/**
+ * The end of a long line may be the value that the learner needs. Only the terminal wraps such a line, because a line
+ * break of ours would become part of the value when it is pasted.
+ */
+function unbroken(lines: readonly string[], paint: Paint): readonly string[] {
+  const limited = lines.map((line) => cutEnd(line, MAX_LINE_LENGTH))
+  return cutRun(limited, paint)
 }
 
 interface Cut {

@@ -5,7 +5,7 @@ import { refusal } from '#testing/refusal.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { createPaint } from '../../terminal/paint.ts'
 import { judgeStep, type Part, type TestFailure, type TestOutcome } from '../outcomes/outcome.ts'
-import { findingRows } from './failure-report.ts'
+import { findingRows, rows } from './failure-report.ts'
 import { type ReportOptions, silenceReport, stepReport } from './lab-report.ts'
 
 const step: Step = {
@@ -378,10 +378,10 @@ describe('the report for a learner', () => {
     expect(printed([failing({})], undefined, undefined, { guideLine: 301 })).toContain('03-scheduler/README.md:301\n')
   })
 
-  it('has at most eighty columns', () => {
+  it('has at most eighty columns, except for a value, which stays whole', () => {
     const long = failing({ expected: 'x'.repeat(300), actual: 'y', message: `expected ${'word '.repeat(80)}` })
     const lines = printed([long]).split('\n')
-    expect(lines.filter((line) => line.length > 80)).toEqual([])
+    expect(lines.filter((line) => line.length > 80)).toEqual([`      Expected    ${'x'.repeat(300)}`])
   })
 })
 
@@ -411,4 +411,13 @@ describe('a report with a figure', () => {
     expect(reportWith(['another test'])).toContain('another situation than the figure')
     expect(reportWith(['assumed pod'])).not.toContain('another situation')
   })
+})
+
+it('wraps an input only outside of its strings', () => {
+  const lines = rows([['Input', '{ port: 80, rule: "-p tcp --dport 80 -j KUBE-MARK-MASQ" }']], createPaint(false), 40)
+  expect(lines.map((line) => line.slice(12))).toEqual([
+    '{ port: 80, rule:',
+    '"-p tcp --dport 80 -j KUBE-MARK-MASQ"',
+    '}',
+  ])
 })
