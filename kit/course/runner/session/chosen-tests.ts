@@ -13,7 +13,7 @@ import { labHeading, outcomeLine, silenceReport, summary } from '../reports/lab-
 import { createLabRunner, type LabRunner, type RunEvents } from '../testing/run-labs.ts'
 import { chooseTitles } from '../testing/test-titles.ts'
 import { judgeSteps } from './judge-steps.ts'
-import type { SessionOptions } from './lab-session.ts'
+import type { SessionOptions } from './session.ts'
 import { tellFailure } from './tell-failure.ts'
 
 /** Runs and prints. Returns no outcome if no test has these words, or if the run is stopped. */

@@ -1,0 +1,170 @@
+/** Prints the results of a run: the lab's heading, its steps in brief, and then the report about one step. */
+
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { listFolder } from '#kit/system/junk-files.ts'
+import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
+import { isInCore, labAfter } from '../../core.ts'
+import { indent, spread, wrap } from '../../terminal/layout.ts'
+import type { Paint } from '../../terminal/paint.ts'
+import { demoReport } from '../demos/demo-report.ts'
+import { writeLastRun } from '../hints/last-run.ts'
+import type { StepOutcome } from '../outcomes/outcome.ts'
+import {
+  firstTaskReport,
+  harmLines,
+  isSettled,
+  labHeading,
+  otherOutputReport,
+  scoreOf,
+  skippedReport,
+  stepReport,
+  stepsInBrief,
+  verdictLine,
+} from '../reports/lab-report.ts'
+import { unwrittenSteps } from '../reports/stand-in-report.ts'
+import {
+  afterEarlyDemo,
+  afterOtherFault,
+  endOfCore,
+  endOfLab,
+  endOfStep,
+  explanationOffer,
+  startOfLab,
+} from '../reports/what-next.ts'
+import type { LabRunner } from '../testing/run-labs.ts'
+import type { DiagnosticSearch } from './diagnostic-rows.ts'
+import { importWarningLines } from './import-warnings.ts'
+import type { Session } from './session.ts'
+import { tellFailure } from './tell-failure.ts'
+
+/** What a screen of 24 lines has left. The words about skipped tests take two of them. */
+const LINES_BELOW_DEMO = 3
+
+export interface Results {
+  /** Of all steps that were asked for. */
+  readonly outcomes: readonly StepOutcome[]
+  /** The steps that pass now, and did not pass in the last run. */
+  readonly newlyGreen: readonly StepOutcome[]
+  /** The first core step that does not pass yet. */
+  readonly openInCore: Step | undefined
+  readonly isLabUntouched: boolean
+  /** Undefined if no test has run. */
+  readonly runner: LabRunner | undefined
+  /** The search for type errors in the shown step, if it has already begun. */
+  readonly diagnosticSearch: DiagnosticSearch | undefined
+}
+
+/** @param shown the step that the report is about. Undefined if a whole lab has none that is open */
+export async function tellResults(shown: StepOutcome | undefined, session: Session, results: Results): Promise<void> {
+  const { root, lab, steps, paint, width, say } = session
+  const { outcomes } = results
+  const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
+  say(['', spread(labHeading(lab, paint), score, width - 2), ''])
+  say(importWarningLines(root, lab, paint, width))
+  const others = outcomes.filter(({ step }) => step !== shown?.step)
+  say(otherOutputReport(others, paint, width))
+  if (!shown) {
+    say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
+    say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
+    return
+  }
+
+  say(stepsInBrief(lab, outcomes, paint, width))
+  if (isSettled(shown)) await tellSettledStep(shown, session, results)
+  else await tellOpenStep(shown, session, results)
+}
+
+async function tellOpenStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
+  const { root, lab, steps, wantsDemo, lessonPlace, watching, signal, paint, width, line, say } = session
+  const { outcomes, openInCore, isLabUntouched, runner, diagnosticSearch } = results
+  const isUntouched = shown.status === 'not begun' && shown.tests.length === 0
+  if (steps.length > 1 && !openInCore && isUntouched) {
+    writeLastRun(root, shown, outcomes)
+    say(coreEnding(session))
+    return
+  }
+
+  if (wantsDemo) {
+    const demo = shown.harm ? harmLines(shown, paint, width) : await playDemo(shown.step, session)
+    say([verdictLine(shown, paint, width), '', ...demo, ...indent(afterEarlyDemo(shown, paint, watching), 2), ''])
+    return
+  }
+
+  const isFirstStep = shown.step.id === lab.core.steps[0]
+  if (isFirstStep && isUntouched) {
+    writeLastRun(root, shown, outcomes)
+    say([...firstTaskReport(shown, paint, width, watching), ''])
+    say([...indent(startOfLab(lab, paint), 2), ''])
+    if (isLabUntouched) say(lessonsOffer(root, lab, paint))
+    return
+  }
+
+  const lastLines = lessonPlace
+    ? [`  This step passes at the end of its chapter. You are in ${lessonPlace}: npm run lesson`, '']
+    : []
+  await tellFailure(shown, {
+    root,
+    runner,
+    outcomes,
+    paint,
+    width,
+    line,
+    watching,
+    lastLines,
+    signal,
+    diagnosticSearch,
+  })
+}
+
+async function tellSettledStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
+  const { root, lab, steps, wantsDemo, watching, paint, width, say } = session
+  const { outcomes, newlyGreen, openInCore } = results
+  writeLastRun(root, shown, outcomes)
+  say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
+  if (shown.status !== 'passed') return
+
+  if (shown.otherFault && !wantsDemo) {
+    say([...indent(afterOtherFault(shown, paint), 2), ''])
+    return
+  }
+
+  const playsDemo = wantsDemo || newlyGreen.includes(shown)
+  const demo = playsDemo ? await playDemo(shown.step, session) : []
+  const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
+  if (!isWholeLab && !openInCore && isInCore(lab, shown.step)) {
+    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(session)])
+    return
+  }
+  const end = isWholeLab ? endOfLab(lab, outcomes, paint) : endOfStep(lab, shown.step, openInCore, paint, watching)
+  const hasSkipped = skippedReport(shown, paint, width).length > 0
+  say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
+  if (demo.length > 0) return
+  if (!playsDemo && !watching) {
+    say([`  ${paint.link(`npm run lab ${shown.step.id} -- --demo`)} shows your code at work again.`])
+  }
+  say([...standInLines(shown.step, session), ''])
+}
+
+function playDemo(step: Step, { root, lab, paint, width, signal, showProgress }: Session): Promise<string[]> {
+  showProgress(step, 'starting its demo')
+  return demoReport(root, lab, step, { paint, width, rows: process.stdout.rows || undefined, signal })
+}
+
+function coreEnding({ root, lab, paint, width }: Session): string[] {
+  return [...indent(endOfCore(lab, labAfter(readCatalog(root), lab), paint, width - 4), 2), '']
+}
+
+function standInLines(step: Step, { root, lab, paint, width }: Session): string[] {
+  const others = step.whole ? [] : unwrittenSteps(root, lab)
+  if (others.length === 0) return []
+  const standIns = `The solution stands in for what you have not written in ${namesOf(lab, others)}.`
+  return indent(wrap(standIns, width - 4).map(paint.quiet), 2)
+}
+
+/** An edition may lack the lessons. The first folder is the chapter about the component. */
+function lessonsOffer(root: string, lab: Lab, paint: Paint): string[] {
+  const folder = join(root, 'labs', lab.name, 'lessons')
+  const [chapter] = existsSync(folder) ? listFolder(folder).sort() : []
+  return chapter ? [`  Newcomers begin with the lessons: ${paint.link(`npm run lesson ${chapter}`)}`, ''] : []
+}
