@@ -3,6 +3,9 @@
  * and the report about a failure needs a dozen runs. So those runs take over the thread of the run before, in which
  * Vitest loads all modules anew. A page does the same in its Worker.
  *
+ * Vitest has no option for this. Even with `isolate: false`, it stops a thread as soon as no test file is queued, and
+ * each trial depends on the result of the one before, so it cannot be queued in advance.
+ *
  * Guarantee: the first run on the learner's code always gets new threads. With -t, that is the run that lists the tests.
  */
 import {
@@ -11,6 +14,7 @@ import {
   type PoolWorker,
   ThreadsPoolWorker,
   type WorkerRequest,
+  type WorkerResponse,
 } from 'vitest/node'
 
 /** The quick tests of a step stand in one or two files. */
@@ -65,7 +69,7 @@ export class ThreadPool implements PoolRunnerInitializer {
     let hasFinished = false
     const answer = (type: 'started' | 'stopped') => {
       for (const [event, listener] of listeners) {
-        if (event === 'message') listener({ __vitest_worker_response__: true, type })
+        if (event === 'message') listener({ __vitest_worker_response__: true, type } satisfies WorkerResponse)
       }
     }
     return {
