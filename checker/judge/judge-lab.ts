@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { hasPassed, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
+import { hasPassed, type StepOutcome, type StepRun, wasNotRun } from '#course/runner/outcomes/outcome.ts'
 import {
   isEntangled,
   isPresent,
@@ -24,7 +24,6 @@ import { describeOtherFault, explainOtherFault } from '#course/runner/parts/othe
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import type { Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
-import { wasNotRun } from '#course/runner/testing/collect-outcomes.ts'
 import { reachVerdicts, type Verdict } from '#course/runner/verdict/verdict.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'

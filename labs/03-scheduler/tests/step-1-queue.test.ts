@@ -77,7 +77,7 @@ describe('the active pods', () => {
     'pods of the same priority come out in the order in which they were added',
     {
       scenario: 'Three pods of the same priority arrive one after the other.',
-      rule: 'If priorities are equal, the pod that has waited longer comes first; if these times are equal too, the pod that was added first.',
+      rule: 'A popped pod leaves the queue. If priorities are equal, the pod that has waited longer comes first; if these times are equal too, the pod that was added first.',
       source: 'kube-scheduler plugins/queuesort',
     },
     () => {

@@ -136,7 +136,7 @@ describe('addAfter', () => {
     'adds the key after the delay',
     {
       scenario: 'At 1000 ms, b is added with a delay of 300 ms, and a with a delay of 200 ms.',
-      rule: 'A key does not come out before its time. The key with the earliest time comes first.',
+      rule: 'A key comes out once its time has come, and not before. After that, it is no longer due. The key with the earliest time comes first.',
       source: 'client-go util/workqueue/delaying_queue.go',
     },
     () => {

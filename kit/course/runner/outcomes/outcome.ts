@@ -354,3 +354,11 @@ export function loopFailure(loop: LoopPlace, test: string | undefined): TestFail
 export function isEndless(problem: TestFailure | undefined): boolean {
   return problem?.message.includes('an endless loop') ?? false
 }
+
+/** It follows the name of a test file. */
+export const NOT_RUN = 'did not run: the file is missing, or its process has crashed'
+
+/** Whether the step's turn never came: what stopped it may belong to another step of the same run. */
+export function wasNotRun(problem: TestFailure | undefined): boolean {
+  return problem?.message.endsWith(NOT_RUN) ?? false
+}

@@ -6,6 +6,7 @@
  * and passes with our version of it. Parts that share state of the learner's are tried together, and none of them is
  * blamed for certain if the test calls several.
  */
+import type { Figure } from '../demos/figure.ts'
 import { belongsTo } from '../demos/harm.ts'
 import {
   type Findings,
@@ -41,22 +42,22 @@ export async function findFirstFault(
   const inOrder = unconfirmed.toSorted((a, b) => Number(sharing.includes(a)) - Number(sharing.includes(b)))
   const units = inOrder.map(unitOf).filter((unit, index, all) => index === all.findIndex(([a]) => a === unit[0]))
 
-  let last: { unit: Unit; test: TestOutcome } | undefined
+  let last: { unit: Unit; failing: readonly TestOutcome[] } | undefined
   for (const unit of units) {
     const failing = await failingWith(unit, sharing.includes(unit[0]!), mistakes, outcome, place)
     const test = failing.find(({ texts }) => !texts?.waitsFor)
-    if (test) return describe(unit, test)
+    if (test) return describe(unit, test, failing)
     // The step comes back to these tests only after its other parts.
-    if (failing[0]) last ??= { unit, test: failing[0] }
+    if (failing.length > 0) last ??= { unit, failing }
   }
-  return last && describe(last.unit, last.test)
+  return last && describe(last.unit, last.failing[0]!, last.failing)
 
-  async function describe(unit: Unit, inTrial: TestOutcome): Promise<Findings> {
+  async function describe(unit: Unit, inTrial: TestOutcome, failing: readonly TestOutcome[]): Promise<Findings> {
     const own = mistakes.find(({ title }) => title === inTrial.title)!
     const isAlike = failAlike(own, inTrial)
     // The lines of a trial's code are not those of the learner's file.
     const shown = isAlike ? own : { ...inTrial, trace: undefined, failure: { ...inTrial.failure!, code: undefined } }
-    const harm = outcome.harm && belongsTo(outcome.harm, own.title) ? outcome.harm : undefined
+    const harm = figureFor(own, failing, outcome)
     const found = { shown, harm, isFromTrial: !isAlike, hasMoreFaults: units.length > 1 }
     const open = unit.filter((part) => unconfirmed.includes(part))
     const called = calledBy(inTrial, open)
@@ -70,6 +71,24 @@ export async function findFirstFault(
   }
 }
 
+/**
+ * The demo has run all of the learner's code, so its figure may show the mistake of another part. It stays only if it
+ * names the shown test, and if the blamed unit alone explains each failing test that it names.
+ *
+ * @param inTrial the tests that fail with only that unit of the learner's
+ */
+function figureFor(
+  shown: TestOutcome,
+  inTrial: readonly TestOutcome[],
+  { harm, tests }: StepOutcome,
+): Figure | undefined {
+  if (!harm || !belongsTo(harm, shown.title)) return undefined
+  const named = mistakesOf(tests).filter(({ title }) => belongsTo(harm, title))
+  const isExplained = (test: TestOutcome) =>
+    inTrial.some((again) => again.title === test.title && failAlike(test, again))
+  return named.every(isExplained) ? harm : undefined
+}
+
 /** Those of the tests that fail because of this unit, as they have failed in the trial. */
 async function failingWith(
   unit: Unit,
@@ -78,7 +97,9 @@ async function failingWith(
   { step }: StepOutcome,
   place: TrialPlace,
 ): Promise<TestOutcome[]> {
-  const failing = mistakesOf(await runTests(codeOfParts(place, step.id, unit), tests, place))
+  const tried = await runTests(codeOfParts(place, step.id, unit), tests, place)
+  // On a busy machine, right code can run out of time, too.
+  const failing = mistakesOf(tried).filter(({ failure }) => timeLimitOf(failure) === undefined)
   // Our methods may not work at all with the learner's fields, so there is nothing to compare with.
   if (hasOwnState) return failing
   // The cause may be something else in the file, such as a field or a given method that the learner has changed.

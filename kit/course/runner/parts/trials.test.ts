@@ -1,8 +1,16 @@
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { Lab, Step } from '../../catalog.ts'
 import { limitLoops } from '../../diagnostics/loop-limit.ts'
 import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
-import { faultOf, judgeStep, loopFailure, stuckMessage, type TestOutcome } from '../outcomes/outcome.ts'
+import {
+  faultOf,
+  judgeStep,
+  loopFailure,
+  NOT_RUN,
+  type StepOutcome,
+  stuckMessage,
+  type TestOutcome,
+} from '../outcomes/outcome.ts'
 import { findByTrials, type TrialPlace } from './trials.ts'
 
 const FILE = 'labs/03-scheduler/src/box.ts'
@@ -86,6 +94,13 @@ it('says where to begin after a timeout, and runs no trial', async () => {
   expect(run).not.toHaveBeenCalled()
 })
 
+it('says where to begin if the thread of the tests has crashed, or was given up', async () => {
+  const crashed = { tests: [], problem: { name: 'Error', message: `box.test.ts ${NOT_RUN}` } }
+  const outcome = judgeStep({ lab, step, ...crashed }, () => labParts)
+  const place = { ...CODE, labParts, tasks: labParts, read: () => SOLUTION, run: async () => crashed }
+  expect((await findByTrials(outcome, place))?.start?.why).toContain('This is a guess')
+})
+
 it("tells of an endless loop in a trial, with its line in the learner's file", async () => {
   const own = 'export class Box {\ntake() {\n\n\n}\nput() { for (;;); }\n}'
   const examined = await examine(own, async ({ texts }) => {
@@ -149,4 +164,64 @@ it.each([
     return { tests: [...(titles ? [ofAnotherFault] : []), { ...failed, state }, { ...long, state }] }
   }
   expect((await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run }))?.shown).toBe(shown)
+})
+
+describe('a report whose figure has chosen a later test', () => {
+  const texts = { scenario: '', rule: '', source: '', waitsFor: 'Box.take' }
+  const later: TestOutcome = { ...failed, title: 'loses nothing in a race', texts }
+  const harm = { about: '', outcome: '', lanes: [], moments: [], tests: [later.title, failed.title] }
+  const own = box('put(a) { return "own put" }\ntake() { return "own take" }')
+
+  /** @param causes for each test, the learner's methods with which it fails */
+  async function examineWith(causes: readonly (readonly [TestOutcome, string])[], figure = harm): Promise<StepOutcome> {
+    const run: TrialPlace['run'] = async (trial) => {
+      const code = trial.texts.get(FILE) ?? own
+      const resultOf = (test: TestOutcome): TestOutcome => {
+        const cause = causes.find(([{ title }, method]) => title === test.title && code.includes(`own ${method}`))
+        return cause?.[0] ?? { ...test, state: 'passed' }
+      }
+      return { tests: [failed, later].map(resultOf) }
+    }
+    const outcome = { ...judgeStep({ lab, step, tests: [failed, later] }, () => labParts), shown: later, harm: figure }
+    const read = (path: string) => (path === FILE ? own : SOLUTION)
+    return { ...outcome, ...(await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })) }
+  }
+
+  it('shows the basic test that the same part fails', async () => {
+    const examined = await examineWith([
+      [failed, 'put'],
+      [later, 'put'],
+    ])
+    expect(examined).toMatchObject({ shown: failed, harm })
+  })
+
+  it("has no figure that may come from another part's mistake", async () => {
+    const examined = await examineWith([
+      [failed, 'put'],
+      [later, 'take'],
+    ])
+    expect(examined).toMatchObject({ suspect: { part: { symbol: 'Box.put' } }, shown: failed, harm: undefined })
+  })
+
+  it('keeps a figure that the blamed part explains, although another part is wrong, too', async () => {
+    const figure = { ...harm, tests: [failed.title] }
+    const examined = await examineWith(
+      [
+        [failed, 'put'],
+        [later, 'take'],
+      ],
+      figure,
+    )
+    expect(examined).toMatchObject({ hasMoreFaults: true, harm: figure })
+  })
+
+  it('does not blame a part whose trial has only run out of time', async () => {
+    const late = { ...failed, failure: { name: 'Error', message: 'Test timed out in 10000ms.' } }
+    const examined = await examineWith([
+      [failed, 'take'],
+      [later, 'take'],
+      [late, 'put'],
+    ])
+    expect(faultOf(examined)).toBe('Box.take')
+  })
 })

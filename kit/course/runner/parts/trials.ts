@@ -1,6 +1,7 @@
 /** Prepares the code for the trials of `examine-parts.ts`, and reads their results. A terminal or a page runs them. */
 import { withOurLoopsLimited } from '../../diagnostics/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
+import { belongsTo } from '../demos/harm.ts'
 import {
   blamedParts,
   type Findings,
@@ -104,7 +105,10 @@ async function choosePartAndTest(outcome: StepOutcome, findings: Findings, place
       return { ...first, confirmed: findings.confirmed, hasMoreFaults: first.hasMoreFaults && !outcome.leftOutBy }
   }
   const simpler = await findSimplerTest(outcome, blamed, place)
-  return simpler ? { ...findings, shown: simpler } : findings
+  const shown = simpler ?? outcome.shown
+  // If only one part is wrong, any figure shows the harm of that part.
+  const mayMislead = unconfirmed.length > 1 && outcome.harm && shown && !belongsTo(outcome.harm, shown.title)
+  return { ...findings, ...(simpler && { shown: simpler }), ...(mayMislead && { harm: undefined }) }
 }
 
 /** Only the files of these parts are changed, because parsing all others would slow down each trial. */
@@ -118,21 +122,25 @@ function limitOurLoops(trial: Trial, parts: readonly Part[]): Trial {
 
 /**
  * A test file begins with its simplest cases, but a figure may have chosen a later test. That one tells the same
- * story as the figure, so it stays unless it is long, and an earlier test of the blamed parts is much shorter.
+ * story as the figure, so it stays unless an earlier test of the blamed parts is clearly simpler.
  */
 async function findSimplerTest(
   { tests, shown, parts }: StepOutcome,
   blamed: readonly Part[],
   place: TrialPlace,
 ): Promise<TestOutcome | undefined> {
-  if (!shown || blamed.length === 0 || lengthOf(shown) <= SHORT_LENGTH) return undefined
+  if (!shown || blamed.length === 0) return undefined
   const earlier = mistakesOf(tests.slice(0, tests.indexOf(shown)))
-  const simpler = earlier.filter(
-    (test) => !timeLimitOf(test.failure) && lengthOf(test) < MUCH_SHORTER * lengthOf(shown),
-  )
+  const simpler = earlier.filter((test) => !timeLimitOf(test.failure) && isSimpler(test, shown))
   const texts = simpler.length > 0 && withOurParts(place, [...parts.filter((part) => !part.written), ...blamed])
   const run = texts ? await place.run({ texts, titles: simpler.map(titleWithoutSource) }) : undefined
   return simpler.find(({ title }) => run?.tests.some((again) => again.title === title && again.state === 'passed'))
+}
+
+function isSimpler(test: TestOutcome, other: TestOutcome): boolean {
+  // A test that waits for a later part builds on the basic cases. While those fail, its own rule is not the broken one.
+  if (other.texts?.waitsFor && !test.texts?.waitsFor) return true
+  return lengthOf(other) > SHORT_LENGTH && lengthOf(test) < MUCH_SHORTER * lengthOf(other)
 }
 
 function lengthOf({ texts, failure }: TestOutcome): number {

@@ -13,6 +13,7 @@ import {
   type TestOutcome,
   timeLimitOf,
   titleWithoutSource,
+  wasNotRun,
 } from '../outcomes/outcome.ts'
 import { isDeclared, type LabCode, lacksExport } from './judged-code.ts'
 import { nameState, ownStateOf, reachedFrom } from './own-state.ts'
@@ -29,7 +30,8 @@ const OUT_OF_TIME = 'a test that does not end is not repeated with our solution'
  */
 export function guessStart(outcome: StepOutcome, code: LabCode, reason: string): Findings['start'] {
   const { status, shown, problem, endlessTrial, tests, parts, candidates = [], confirmed = [] } = outcome
-  const hasRun = status === 'wrong' || endlessTrial || (status === 'broken' && (isEndless(problem) || tests.length > 0))
+  const wasCutShort = isEndless(problem) || wasNotRun(problem)
+  const hasRun = status === 'wrong' || endlessTrial || (status === 'broken' && (wasCutShort || tests.length > 0))
   if (!hasRun) return undefined
   const failure = endlessTrial ?? (status === 'wrong' ? shown?.failure : problem)
   const written = parts.filter((part) => part.written)

@@ -9,6 +9,7 @@ import type { TestCase, TestModule, TestSuite } from 'vitest/node'
 import type { Lab, Step } from '../../catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '../outcomes/describe-test.ts'
 import {
+  NOT_RUN,
   type Printed,
   readNotImplemented,
   type SourceLine,
@@ -18,8 +19,6 @@ import {
   timeLimitOf,
 } from '../outcomes/outcome.ts'
 import { lineOfTest } from './test-titles.ts'
-
-const NOT_RUN = 'did not run: the file is missing, or its process has crashed'
 
 export type Collector = ReturnType<typeof createCollector>
 
@@ -119,11 +118,6 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
       }
     },
   }
-}
-
-/** Whether the step's turn never came: what stopped it may belong to another step of the same run. */
-export function wasNotRun(problem: TestFailure | undefined): boolean {
-  return problem?.message.endsWith(NOT_RUN) ?? false
 }
 
 /**
