@@ -13,7 +13,7 @@ import { findPart } from '#course/runner/hints/hints.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { selectStep } from '#course/runner/session/selection.ts'
 import { printImports } from '#course/stubs/import-text.ts'
-import { missingImports } from '#course/stubs/missing-imports.ts'
+import { missingImports, neededImports } from '#course/stubs/missing-imports.ts'
 import { type Passage, passageOf, readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { pageWidth } from '#course/terminal/layout.ts'
@@ -100,7 +100,8 @@ function importLines(root: string, passages: readonly Passage[], paint: Paint): 
   return [...new Set(passages.map(({ path }) => path))].flatMap((path) => {
     const file = ownFileOf(path)
     const texts = passages.filter((passage) => passage.path === path).map(({ text }) => text)
-    const { bindings, importedAsType } = missingImports(texts, readSource(root, path), readSource(root, file))
+    const needed = neededImports(texts, readSource(root, path))
+    const { bindings, importedAsType } = missingImports(needed, readSource(root, file))
     if (bindings.length === 0) return []
     const removals = importedAsType.map((name) => `  First remove ${name} from your imports: there, it is only a type.`)
     const imports = printImports(bindings, '', undefined)

@@ -3,6 +3,8 @@ import { parseSync } from 'oxc-parser'
 import { collectNames } from './generate-stub.ts'
 import { type Binding, bindingsOf } from './import-text.ts'
 
+const IMPORT_STATEMENT = /^[ \t]*import\b(?:\{[^}]*\}|[\w$\s,*])+from\s*['"][^'"]+['"]/gm
+
 export interface MissingImports {
   readonly bindings: readonly Binding[]
   /** Those of their names that the learner's file imports with `type`, and must no longer import in that way. */
@@ -10,12 +12,19 @@ export interface MissingImports {
 }
 
 /** @param passages the text of some declarations of the solution's file */
-export function missingImports(passages: readonly string[], solution: string, own: string): MissingImports {
+export function neededImports(passages: readonly string[], solution: string): Binding[] {
   const used = new Set(passages.flatMap((passage) => [...namesIn(passage)]))
-  const present = new Map(bindingsOf(own).map((binding) => [binding.local, binding]))
-  const bindings = bindingsOf(solution).filter(({ local, isType }) => {
+  return bindingsOf(solution).filter(({ local }) => used.has(local))
+}
+
+/** @param own the text of the learner's file */
+export function missingImports(needed: readonly Binding[], own: string): MissingImports {
+  // Only the imports are parsed, because the rest of a draft may have a syntax error.
+  const imports = own.match(IMPORT_STATEMENT)?.join('\n') ?? ''
+  const present = new Map(bindingsOf(imports).map((binding) => [binding.local, binding]))
+  const bindings = needed.filter(({ local, isType }) => {
     const imported = present.get(local)
-    return used.has(local) && (!imported || (imported.isType && !isType))
+    return !imported || (imported.isType && !isType)
   })
   return { bindings, importedAsType: bindings.map(({ local }) => local).filter((name) => present.has(name)) }
 }

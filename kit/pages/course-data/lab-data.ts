@@ -2,6 +2,7 @@
 import type { Lab } from '#course/catalog.ts'
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
+import type { Binding } from '#course/stubs/import-text.ts'
 
 export interface LabData {
   /** Its steps have only the tests that run in a page. */
@@ -24,6 +25,8 @@ export interface SolutionText {
   readonly symbol: string
   readonly path: string
   readonly text: string
+  /** The imports of the solution's file that this text uses. */
+  readonly imports: readonly Binding[]
   /** The solution has it, and other code can do without. */
   readonly isHelper: boolean
   /** Of a part: the symbols of the helpers that it uses, directly or through each other. */

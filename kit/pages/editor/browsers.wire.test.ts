@@ -345,6 +345,37 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.help h3', 'backoffMs: A question')
   })
 
+  /** Opens step 3.1 with this text of its file, and with no other work. */
+  async function openQueue(text: string): Promise<void> {
+    const path = 'labs/03-scheduler/src/queue.ts'
+    await page.goto(addressOf('lab-3.1.html'))
+    const saved = `JSON.stringify({ text: ${JSON.stringify(text)}, stub: kitLab.stubs['${path}'] })`
+    await page.evaluate(
+      `localStorage.clear(); sessionStorage.clear(); localStorage.setItem('kit.file.${path}', ${saved})`,
+    )
+    await page.reload()
+  }
+
+  it("says where to begin after a helper's endless loop", async () => {
+    await openQueue(
+      solutionText('03-scheduler/queue.ts').replace('#wakeDue(nowMs: number): void {', '$& while (true) {}'),
+    )
+    expect(await editor.run()).toBe('Step 3.1: does not end.')
+    expect(await editor.text('.report')).toMatch(/#wakeDue.*Begin with\s*SchedulingQueue\.pop/s)
+    await editor.waitForText('#hint', 'for SchedulingQueue.pop')
+  })
+
+  it('shows a solution with only the imports that the file lacks, even if the file has a syntax error', async () => {
+    await openQueue(`${solutionText('03-scheduler/queue.ts').replace('{ objectKey,', '{ type objectKey,')} }`)
+    await page.locator('[role="tab"]::-p-text(Hints)').click()
+    await page.locator('.hint-parts ::-p-text(SchedulingQueue.pop)').click()
+    for (const words of ['hint 1', 'hint 2', 'hint 3', 'the solution']) {
+      await page.locator(`#hint::-p-text(${words})`).click()
+    }
+    await editor.waitForText('.help', /Imports to add to \S+src\/queue\.ts.*remove objectKey from your imports/)
+    expect(await editor.text('.help pre')).toBe("import { objectKey } from '#kit/api/objects.ts'")
+  })
+
   it('selects the stub of a part that the guide names, and gives the editor its room back after a run', async () => {
     await page.goto(addressOf('lab-4.2.html'))
     await editor.run()

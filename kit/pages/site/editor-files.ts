@@ -6,7 +6,8 @@ import { join } from 'node:path'
 import { courseSteps, type Lab, type Step } from '#course/catalog.ts'
 import { readExports } from '#course/migrate/homes.ts'
 import { type DemoScript, type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
-import { readSolution } from '#course/stubs/solution-text.ts'
+import { neededImports } from '#course/stubs/missing-imports.ts'
+import { type Passage, readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
@@ -32,6 +33,7 @@ const RUNNER = [
   'kit/pages/editor/run-step.ts',
   'kit/pages/editor/run-demo.ts',
   'kit/pages/editor/run-snippet.ts',
+  'kit/pages/editor/find-imports.ts',
   GLOBALS,
 ]
 const LANGUAGE_SERVICE = ['kit/pages/code/language-service.ts', GLOBALS]
@@ -165,12 +167,20 @@ function solutionFiles(root: string, { tasks }: LabContent): Texts {
 
 function solutionTexts(root: string, { lab, tasks }: LabContent): SolutionTexts {
   const solutionOf = readSolution(root, lab.name, tasks)
+  const withImports = (passage: Passage) => {
+    const imports = neededImports([passage.text], readFileSync(join(root, passage.path), 'utf8'))
+    return { ...passage, imports }
+  }
   const textsOf = (step: string): SolutionText[] => {
     const { parts, chores, helpers } = solutionOf(step)
     const usedBy = (part: string) => solutionOf(step, [part]).helpers.map(({ symbol }) => symbol)
     return [
-      ...[...parts, ...chores].map((passage) => ({ ...passage, isHelper: false, uses: usedBy(passage.symbol) })),
-      ...helpers.map((passage) => ({ ...passage, isHelper: true })),
+      ...[...parts, ...chores].map((passage) => ({
+        ...withImports(passage),
+        isHelper: false,
+        uses: usedBy(passage.symbol),
+      })),
+      ...helpers.map((passage) => ({ ...withImports(passage), isHelper: true })),
     ]
   }
   return Object.fromEntries(lab.steps.map(({ id }) => [id, textsOf(id)]))

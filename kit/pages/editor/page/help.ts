@@ -4,13 +4,20 @@ import { hintsOf, stagesOf } from '#course/runner/hints/choose-hints.ts'
 import type { Part } from '#course/runner/outcomes/outcome.ts'
 import { highlighted } from '../../code/page/code-view.ts'
 import { withInlineCode } from '../../code/page/inline-code.ts'
-import type { LabData, SolutionText, SolutionTexts } from '../../course-data/lab-data.ts'
+import type { LabData, SolutionText, SolutionTexts, Texts } from '../../course-data/lab-data.ts'
 import { button, html } from '../../elements.ts'
 import { readFromTab, storeInTab } from '../../saved-work/page/tab-storage.ts'
-import { loadJson } from '../../workers/page/start-worker.ts'
+import { loadJson, startProgram } from '../../workers/page/start-worker.ts'
+import type { FileToPasteInto, ImportsToAdd } from '../find-imports.ts'
 
 /** @param currentPart the symbol of the part that fails, or of the next one. The learner can choose another */
-export function createHelp(data: LabData, step: Step, parts: readonly Part[], currentPart: () => string | undefined) {
+export function createHelp(
+  data: LabData,
+  step: Step,
+  parts: readonly Part[],
+  labTexts: () => Texts,
+  currentPart: () => string | undefined,
+) {
   const { lab, hasSolutions } = data
   const stages = stagesOf(step)
   const symbols = stages.length > 0 ? stages : parts.map(({ symbol }) => symbol)
@@ -60,7 +67,14 @@ export function createHelp(data: LabData, step: Step, parts: readonly Part[], cu
     // The fault may lie in a part of another step.
     const ofStep = texts[data.tasks.find((task) => task.symbol === symbol)?.step ?? step.id] ?? []
     const remark = html('p', {}, 'Your code may look different: the tests check only what it does.')
-    return [remark, ...(stages.includes(symbol) ? ofStep : withHelpers(symbol, ofStep)).flatMap(solutionText)]
+    const shown = stages.includes(symbol) ? ofStep : withHelpers(symbol, ofStep)
+    const imports: HTMLElement[] = []
+    for (const path of new Set(shown.map((each) => each.path))) {
+      const file = path.replace(`solutions/${lab.name}/`, `labs/${lab.name}/src/`)
+      const needed = shown.filter((each) => each.path === path).flatMap((each) => each.imports)
+      imports.push(...(await importsToAdd(file, { text: labTexts()[file] ?? '', needed })))
+    }
+    return [remark, ...imports, ...shown.flatMap(solutionText)]
   }
 
   function refresh(): void {
@@ -71,6 +85,25 @@ export function createHelp(data: LabData, step: Step, parts: readonly Part[], cu
   }
 
   return { elements: [choices, panel, html('p', {}, more)], refresh }
+}
+
+async function importsToAdd(file: string, input: FileToPasteInto): Promise<HTMLElement[]> {
+  const program = startProgram<ImportsToAdd, never>({
+    chunks: ['run-step'],
+    moved: {},
+    program: 'kit/pages/editor/find-imports.ts',
+    input,
+    onSign() {},
+  })
+  const { code, importedAsType } = await program.result.finally(program.end)
+  if (code === '') return []
+  return [
+    html('p', {}, html('b', {}, 'Imports'), ` to add to ${file}`),
+    ...importedAsType.flatMap((name) =>
+      paragraphs(`First remove \`${name}\` from your imports: there, it is only a type.`),
+    ),
+    highlighted(code),
+  ]
 }
 
 function withHelpers(symbol: string, texts: readonly SolutionText[]): SolutionText[] {

@@ -84,7 +84,7 @@ const cluster = createStepCluster(data, step, parts.writtenSymbols)
 const demo = createStepDemo(data, step, labTexts)
 const demoTitle = html('h2')
 const onward = createOnward(data.lab, step, screen)
-const help = createHelp(data, step, parts.current(), () =>
+const help = createHelp(data, step, parts.current(), labTexts, () =>
   choosePart(step, parts.current(), readResult(step.id)?.fault),
 )
 const panels = {

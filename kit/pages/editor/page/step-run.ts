@@ -21,6 +21,8 @@ const WHOLE_STUCK_AFTER_MS = 120_000
 /** A verdict waits at most this long for a demo that hangs. A slow phone needs seconds only to start its Worker. */
 const HARM_WAIT_MS = 15_000
 
+type Sign = TestBegins | EndlessLoop | PrintedSoFar | VerdictSoFar
+
 export interface StepRunOptions {
   /** Ends the run, and its trials. */
   readonly signal: AbortSignal
@@ -84,30 +86,30 @@ export async function runInWorker(
   const limitMs = step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS
   const watchdog = startWatchdog(isDebugged ? Number.POSITIVE_INFINITY : limitMs)
   const stuck = watchdog.problem.then(
-    (problem): StepRun => (soFar && !hasVerdict ? soFar : { ...stuckStep(problem, printed, tasks), stuck: problem }),
+    (problem): StepRun => (soFar && !hasVerdict ? soFar : stuckStep(problem, printed, tasks)),
   )
-  const program = startProgram<JudgedStep, TestBegins | EndlessLoop | PrintedSoFar | VerdictSoFar>({
-    chunks: chunksOf(lab, step),
-    moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
-    program: 'kit/pages/editor/run-step.ts',
-    input: { lab, tasks, files, stubs, only, step, ...forSecondRun } satisfies StepToRun,
-    onSign(sign) {
-      if ('endless' in sign) return watchdog.giveUp(sign.endless)
-      if ('printed' in sign) {
-        printed = sign.printed
-        return
-      }
-      if ('soFar' in sign) {
-        soFar = sign.soFar
-        return
-      }
-      watchdog.restart(sign.test)
-      if (!hasVerdict) testBegins(sign)
-    },
+  const toRun: StepToRun = { lab, tasks, files, stubs, step }
+  const program = startStep({ ...toRun, only, ...forSecondRun }, (sign) => {
+    if ('endless' in sign) return watchdog.giveUp(sign.endless)
+    if ('printed' in sign) {
+      printed = sign.printed
+      return
+    }
+    if ('soFar' in sign) {
+      soFar = sign.soFar
+      return
+    }
+    watchdog.restart(sign.test)
+    if (!hasVerdict) testBegins(sign)
   })
   const end = () => {
     watchdog.stop()
     program.end()
+  }
+  const explainStuck = async (problem: TestFailure): Promise<StepRun> => {
+    end()
+    const start = step.whole ? undefined : await Promise.race([findStart(toRun, problem), stopped])
+    return stuckStep(problem, printed, tasks, start)
   }
   const examine = async ({ passedParts, shown, tests }: JudgedStep): Promise<ExaminedStep> => {
     watchdog.stop()
@@ -115,8 +117,10 @@ export async function runInWorker(
     const solutions = await Promise.race([download, stopped])
     const toExamine: StepToExamine = { solutions, shown, harm: shown === undefined ? undefined : tests[shown]?.harm }
     watchdog.restart()
-    const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report[1]! }))
-    return Promise.race([program.ask<ExaminedStep>(toExamine), endless, stopped])
+    const examined = await Promise.race([program.ask<ExaminedStep>(toExamine), watchdog.problem, stopped])
+    if ('found' in examined) return examined
+    const { report, fault } = await explainStuck(examined)
+    return { report, fault, passedParts, found: report[1]! }
   }
 
   // A demo would pause, too, with other inputs than the test's.
@@ -124,11 +128,12 @@ export async function runInWorker(
   const verdict = program.result.then((result) =>
     demo && result.status === 'wrong' ? withHarm(result, startDemo(lab, step, demo, texts)) : result,
   )
-  const judged = await Promise.race([verdict, stuck, stopped]).catch((error) => {
+  const judged: StepRun = await Promise.race([verdict, stuck, stopped]).catch((error) => {
     end()
     throw error
   })
   hasVerdict = true
+  if (judged.stuck) return explainStuck(judged.stuck)
   const mayHaveRightParts =
     !step.whole && !watchdog.hasGivenUp() && ['wrong', 'begun', 'broken'].includes(judged.status)
   if (explainsFailure && mayHaveRightParts) {
@@ -138,6 +143,32 @@ export async function runInWorker(
   }
   end()
   return judged
+}
+
+function startStep(toRun: StepToRun, onSign: (sign: Sign) => void): RunningProgram<JudgedStep> {
+  const { lab, step } = toRun
+  return startProgram<JudgedStep, Sign>({
+    chunks: chunksOf(lab, step),
+    moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
+    program: 'kit/pages/editor/run-step.ts',
+    input: toRun,
+    onSign,
+  })
+}
+
+/** Asks a new Worker where to begin, after code that did not end. It only reads the learner's code, and runs none. */
+async function findStart(toRun: StepToRun, stuck: TestFailure): Promise<ExaminedStep | undefined> {
+  const program = startStep({ ...toRun, stuck }, () => {})
+  const withoutTrials: StepToExamine = { solutions: undefined, shown: undefined, harm: undefined }
+  try {
+    await program.result
+    return await program.ask<ExaminedStep>(withoutTrials)
+  } catch {
+    // The report about the loop is useful without it, too.
+    return undefined
+  } finally {
+    program.end()
+  }
 }
 
 /** Adds the demo's figure to a verdict if the demo shows harm in time, and selects the test about that mistake. */
@@ -174,16 +205,16 @@ export function chunksOf({ number }: Lab, { whole }: Step): string[] {
   return ['run-step', `lab-${number}-tests`, ...(whole ? ['cluster', `lab-${number}-whole-tests`] : [])]
 }
 
-function stuckStep({ message, loop }: TestFailure, printed: string[], tasks: LabData['tasks']): JudgedStep {
+function stuckStep(stuck: TestFailure, printed: string[], tasks: LabData['tasks'], start?: ExaminedStep): StepRun {
+  const { message, loop } = stuck
+  const advice = loop ? '' : 'Look for code that calls itself, or never returns, in the functions that this test calls.'
   const rows: Row[] = [
     ['Problem', message],
     ['Where', loop ? `${loop.file}:${loop.line}` : ''],
-    [
-      'Begin with',
-      loop ? '' : 'The functions that this test calls. Look for code that calls itself, or never returns.',
-    ],
+    ['Try this', advice],
+    ...(start && 'rows' in start.found ? start.found.rows : []),
   ]
   const report = [{ heading: 'The tests were stopped' }, { rows }, ...(printed.length > 0 ? [{ lines: printed }] : [])]
-  const fault = tasks.find(({ symbol }) => symbol === loop?.symbol)?.symbol ?? null
-  return { status: 'broken', summary: 'does not end', report, tests: [], passedParts: [], fault }
+  const fault = tasks.find(({ symbol }) => symbol === loop?.symbol)?.symbol ?? start?.fault ?? null
+  return { status: 'broken', summary: 'does not end', report, tests: [], passedParts: [], fault, stuck }
 }
