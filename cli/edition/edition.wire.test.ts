@@ -2,7 +2,8 @@
  * An edition as a student has it, in a folder of its own.
  *
  * @module-tag slow
- * @module-tag network
+ * @module-tag browser
+ * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

@@ -65,7 +65,6 @@ const PROJECTS: Readonly<Record<ProjectName, ProjectConfig>> = {
   'slow-pages': { ...LOADED_BY_NODE, ...AFTER_DOCKER, isolate: false },
   'slow-installs': {
     ...LOADED_BY_NODE,
-    // One of these tests opens a site.
     ...AFTER_DOCKER,
     // The registry may be behind a proxy with a certificate authority of its own.
     env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },

@@ -19,6 +19,7 @@ it.each([
   ['a.docker.test.ts', ['slow', 'own-process'], 'slow'],
   ['a.test.ts', ['slow', 'not-sampled'], 'slow-shared'],
   ['a.wire.test.ts', ['slow', 'browser'], 'slow-pages'],
+  ['a.wire.test.ts', ['slow', 'browser', 'own-process'], 'slow-installs'],
   ['a.wire.test.ts', ['slow', 'network'], 'slow-installs'],
 ])('puts %s with the tags %j into the project %s', (path, tags, project) => {
   expect(parseTestFile(path, headComment(tags))).toEqual({ path, tags, project })
