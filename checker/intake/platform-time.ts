@@ -6,6 +6,7 @@
  *
  * The zone of this machine is never used, because the same files must give the same grades everywhere.
  */
+import { memoize } from '#kit/memoize.ts'
 
 /** The languages in which Moodle is used most. */
 const LANGUAGES =
@@ -41,11 +42,14 @@ export function offsetMsOf(zone: string, clockMs: number): number {
   return offsetMsAt(zone, clockMs - offsetMsAt(zone, clockMs))
 }
 
+/** Each formatter holds native memory that is freed late, and the reports of a class ask for thousands of offsets. */
+const offsetFormat = memoize((timeZone) => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }))
+
 /** How far the clocks of a zone are ahead of UTC at this instant. */
 export function offsetMsAt(zone: string, instantMs: number): number {
   const [, sign, hours, minutes] = /([+-])(\d\d):?(\d\d)$/.exec(zone) ?? []
   if (sign) return Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS
-  const format = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
+  const format = offsetFormat(zone)
   return offsetMsAt(format.format(instantMs).replace(/GMT$/, '+00:00'), instantMs)
 }
 
