@@ -86,7 +86,7 @@ export async function gradeDelivery(
     return graded()
   } catch (error) {
     // Ctrl-C also ends the processes that we have started, such as esbuild's, and their failure may be noticed first.
-    await sleep(SIGNAL_MS)
+    if (!(error instanceof RejectedSubmission)) await sleep(SIGNAL_MS)
     options.bounds.signal?.throwIfAborted()
     const maxPoints = labs.flatMap((lab) => lab.steps).reduce((total, step) => total + step.points, 0)
     const nothing = { ...about, points: 0, maxPoints, labs: [] }

@@ -17,7 +17,6 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs'
-import { open } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { createGunzip } from 'node:zlib'
@@ -189,15 +188,15 @@ class Target {
     const place = this.#besideNamesake(this.#place(path))
     mkdirSync(dirname(place), { recursive: true })
     // Follows no link, and overwrites no other entry.
-    const file = await open(place, 'wx')
+    const file = openSync(place, 'wx')
     try {
       for await (const chunk of content) {
         const problem = this.allowance.countWritten(chunk.length)
         if (problem) throw problem
-        await file.write(chunk)
+        writeFileSync(file, chunk)
       }
     } finally {
-      await file.close()
+      closeSync(file)
     }
     utimesSync(place, modified, modified)
   }

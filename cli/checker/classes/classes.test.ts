@@ -36,6 +36,12 @@ vi.mock('../../../checker/intake/deep-files.ts', () => ({
 }))
 vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
 vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
+// On a busy machine, each of a zip's many small reads would wait for another thread.
+vi.mock('yauzl', async (importOriginal) => {
+  const yauzl = await importOriginal<typeof import('yauzl')>()
+  const openPromise: typeof yauzl.openPromise = (path, options) => yauzl.fromBufferPromise(readFileSync(path), options)
+  return { ...yauzl, openPromise }
+})
 
 const SEED = Number(process.env.SEED ?? 1)
 const CLASSES = Number(process.env.CLASSES ?? 8)
