@@ -116,16 +116,19 @@ function record(
   // A student who is held back keeps the earlier grade here, so that the next run asks again.
   for (const [id, written] of earlier?.grades ?? []) if (uploads.has(id)) assignment.grades.set(id, written)
   const held = grades.filter((grade) => finalGrade(grade, decisions).questions.length > 0)
-  for (const grade of grades.filter((each) => each.status === 'graded' && !held.includes(each))) {
+  const settled = grades.filter((grade) => grade.status === 'graded' && !held.includes(grade))
+  for (const grade of settled) {
     const upload = uploads.get(grade.id)!
     const paths = run.paths.filter((path) => upload.sentAfterwards.includes(basename(path)))
     assignment.grades.set(grade.id, { run: history.runs, kit, hiddenTests, upload, paths, ...resultsOf(grade) })
   }
 
   // Decisions that have changed no grade yet may be from the wrong file.
-  if (decisions.reused?.some(({ student }) => student === undefined)) return
+  const isReused = decisions.reused?.some(({ student }) => student === undefined)
+  if (isReused && settled.length === 0) return
+  const unapplied = [...held.map(({ id }) => `students: ${id}: `), ...(isReused ? ['due: '] : [])]
   const isApplied = (line: string) =>
-    assignment.setup?.lines.includes(line) || !held.some(({ id }) => line.startsWith(`students: ${id}: `))
+    assignment.setup?.lines.includes(line) || !unapplied.some((start) => line.startsWith(start))
   assignment.setup = { ...setup, lines: setup.lines.filter(isApplied), run: history.runs }
 }
 

@@ -261,6 +261,15 @@ describe('a grade that was written', () => {
     expect(await run(`all.zip ${FLAGS} --overrides moved.yaml`)).toEqual({ 101: '14', 102: '15' })
   })
 
+  it("asks about a lost file that had last week's deadline, which Canvas does not need", async () => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', 'due: 2026-01-01\nweights: { "3.4": 2 }')
+    const week = (step: string) => `all.zip ${FLAGS.replace('3.3,3.4', step)}`
+    await run(`${week('3.3')} --overrides week.yaml`)
+    expect(await run(`${week('3.4')} --overrides week.yaml`)).toEqual({ 101: '10', 102: '10' })
+    expect(await run(week('3.4'))).toEqual({ 101: '?', 102: '?' })
+  })
+
   it('follows a line that gives a student another upload', async () => {
     download({ 'leeann_101_2_labs.zip': labs(RIGHT, 2), 'raybob_102_1_labs.zip': labs(WRONG) })
     put('week.yaml', FILE)
