@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { readTable } from '../../../checker/intake/spreadsheet.ts'
 import { main } from '../../checker.ts'
 import { STAND_INS } from './judge.fixture.ts'
@@ -45,7 +46,7 @@ vi.mock('yauzl', async (importOriginal) => {
 
 const SEED = Number(process.env.SEED ?? 1)
 const CLASSES = Number(process.env.CLASSES ?? 8)
-const TIMEOUT_MS = CLASSES * 20_000
+const TIMEOUT_MS = CLASSES * 20_000 * timeoutFactor
 
 let place: string
 let printed = ''
