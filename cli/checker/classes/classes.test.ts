@@ -45,7 +45,7 @@ vi.mock('yauzl', async (importOriginal) => {
 })
 
 const SEED = Number(process.env.SEED ?? 1)
-const CLASSES = Number(process.env.CLASSES ?? 8)
+const CLASSES = Number(process.env.CLASSES ?? 12)
 const TIMEOUT_MS = CLASSES * 20_000 * timeoutFactor
 
 let place: string
