@@ -6,7 +6,8 @@
  *
  * With LAB_MINE ("3", "1,4", "all"), both use the learner's code of these labs, and the solutions of the others.
  *
- * Each of the kit's own test files says when it runs: see `kit/testing/test-tags.ts`.
+ * A test file says in its head comment when it runs. `npm test` leaves out the files with the tag `slow`, and CI only
+ * those that also have the tag `not-sampled`. `kit/testing/test-tags.ts` defines all tags.
  */
 
 import { relative } from 'node:path'

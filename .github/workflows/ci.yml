@@ -4,7 +4,7 @@
 # The tests want root and Debian's packages: on Ubuntu, chromium is a snap, and there is no firefox-esr. So they run in
 # a Debian container, in which `npm test` starts a Docker engine of its own. The key `container` of a job cannot do
 # this, because it hands the runner's engine to the container, and that engine would not find the container's files.
-name: CI
+name: All tests
 on:
   pull_request:
   schedule:
