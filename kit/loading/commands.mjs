@@ -40,7 +40,8 @@ export async function compileCommand(root, source) {
 
 /** @param {string} root @param {string} source @param {string} folder */
 async function compile(root, source, folder) {
-  if (process.stderr.isTTY) process.stderr.write('Compiling this command …')
+  // A running command may have left its progress in this line.
+  if (process.stderr.isTTY) process.stderr.write('\r\u001b[KCompiling this command …')
   const { files, sources } = await bundle({
     runsIn: 'node',
     absWorkingDir: root,
