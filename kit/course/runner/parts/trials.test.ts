@@ -187,12 +187,16 @@ describe('a report whose figure has chosen a later test', () => {
     return { ...outcome, ...(await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })) }
   }
 
-  it('shows the basic test that the same part fails', async () => {
-    const examined = await examineWith([
-      [failed, 'put'],
-      [later, 'put'],
-    ])
-    expect(examined).toMatchObject({ shown: failed, harm })
+  it('shows the basic test that the same part fails, without the figure of the later one', async () => {
+    const figure = { ...harm, tests: [later.title] }
+    const examined = await examineWith(
+      [
+        [failed, 'put'],
+        [later, 'put'],
+      ],
+      figure,
+    )
+    expect(examined).toMatchObject({ shown: failed, suspect: { test: failed }, harm: undefined })
   })
 
   it("has no figure that may come from another part's mistake", async () => {

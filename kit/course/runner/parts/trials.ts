@@ -105,10 +105,13 @@ async function choosePartAndTest(outcome: StepOutcome, findings: Findings, place
       return { ...first, confirmed: findings.confirmed, hasMoreFaults: first.hasMoreFaults && !outcome.leftOutBy }
   }
   const simpler = await findSimplerTest(outcome, blamed, place)
+  const suspect = findings.suspect && { ...findings.suspect, test: simpler ?? findings.suspect.test }
+  const chosen: Findings = simpler ? { ...findings, suspect, shown: simpler } : findings
   const shown = simpler ?? outcome.shown
-  // If only one part is wrong, any figure shows the harm of that part.
-  const mayMislead = unconfirmed.length > 1 && outcome.harm && shown && !belongsTo(outcome.harm, shown.title)
-  return { ...findings, ...(simpler && { shown: simpler }), ...(mayMislead && { harm: undefined }) }
+  if (!outcome.harm || !shown || belongsTo(outcome.harm, shown.title)) return chosen
+  // A figure about another situation still shows the harm of the only wrong part, unless its case comes later.
+  const comesLater = simpler !== undefined && outcome.shown?.texts?.waitsFor !== undefined
+  return unconfirmed.length > 1 || comesLater ? { ...chosen, harm: undefined } : chosen
 }
 
 /** Only the files of these parts are changed, because parsing all others would slow down each trial. */
