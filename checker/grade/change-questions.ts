@@ -1,6 +1,5 @@
 /** The questions about the changes that `falling-grades.ts` finds. The instructor accepts a change by its `token`. */
 import { basename } from 'node:path'
-import { yamlText } from '#kit/yaml.ts'
 import type { Decisions, LineToPaste, Question, Subject } from '../shared/decisions.ts'
 import { hashOf } from '../shared/hash-of.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
@@ -131,7 +130,7 @@ function linesToRestore(
 ): LineToPaste[] {
   return [...new Set(changes.flatMap(({ lacking }) => lacking))].map((path) =>
     submissions
-      ? { label: 'To grade it again, add this line under "submissions":', line: yamlText([path]).trim() }
+      ? { label: 'To grade it again:', line: `submissions: [${JSON.stringify(path)}]` }
       : { label: 'To grade it again, add this path to the command:', line: path },
   )
 }

@@ -5,7 +5,7 @@
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
 import type { LineToPaste } from '../shared/decisions.ts'
 
-const ANSWER = /^((students|owners): \{|(also_for|accept): \[|time_zone: [^\s#])/
+const ANSWER = /^((students|owners): \{|(also_for|accept|submissions): \[|time_zone: [^\s#])/
 const ANCHOR = /[:,[{] *&([^\s,[\]{}]+)/g
 /** Each answer adds to these lists. */
 const GROWING_LISTS = ['also_for', 'accept', 'excused']
@@ -67,6 +67,8 @@ function merge(values: readonly unknown[], path: readonly string[]): unknown {
   const given = values.filter(Boolean)
   if (given.length < 2) return given[0] ?? values[0]
   if (GROWING_LISTS.includes(path.at(-1)!) && given.every(Array.isArray)) return [...new Set(given.flat())]
+  // A single path may be written without a list.
+  if (path.join() === 'submissions') return [...new Set(given.flat())]
   if (!given.every(isMapping)) {
     if (new Set(given.map((value) => JSON.stringify(value))).size === 1) return given[0]
     throw new Error(`${path.join(': ') || 'the file'} has different values. Keep only one of them.`)

@@ -151,7 +151,11 @@ describe('a grade that was written', () => {
     put('week.yaml', FILE)
     await run()
     await run()
-    expect(answer('under "submissions"')).toBe('- mail/102.zip')
+    const line = answer('To grade it again')
+    for (const paths of ['\n  - all.zip', ' [all.zip]', ' all.zip']) {
+      put('week.yaml', `${FILE.replace(/\s+- all\.zip/, paths)}${line}\n`)
+      expect(await run()).toEqual({ 101: '5', 102: '15' })
+    }
   })
 
   it.each([
