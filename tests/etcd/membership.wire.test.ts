@@ -25,6 +25,8 @@ import { writeMemberCertificates } from './member-certificates.ts'
 /** So that newcomers need a snapshot, and restarted members read from one who the members are. */
 const SHORT_LOGS = ['--snapshot-count', '50', '--experimental-snapshot-catchup-entries', '10']
 const REMOVED = 'the member has been permanently removed from the cluster'
+const ANSWERS = { add: 'added to', promote: 'promoted in', update: 'updated in', remove: 'removed from' }
+const ALREADY_DONE = /Peer URLs already exists|can only promote a learner member$|member not found/
 
 /** The output of etcdctl, or its error message. */
 function runEtcdctl(endpoint: string, ...args: string[]): string {
@@ -200,13 +202,20 @@ describeWith(['etcdctl'], 'changes of the members', () => {
   }
 
   const etcdctl = (name: string, ...args: string[]) => runEtcdctl(members.endpoint(name), ...args)
-  /** The same, tried until it succeeds. */
-  const succeed = (name: string, ...args: string[]) =>
-    eventually(() => {
-      const said = etcdctl(name, ...args)
-      if (said.startsWith('Error:')) throw new Error(`etcdctl ${args.join(' ')}: ${said}`)
+  /**
+   * Repeats a change until it is made, and returns the last answer. An attempt that times out may still take effect, and
+   * then the next one is refused because nothing is left to do.
+   */
+  const change = (name: string, verb: keyof typeof ANSWERS, ...args: string[]) => {
+    let mayBeDone = false
+    return eventually(() => {
+      const said = etcdctl(name, 'member', verb, ...args)
+      if (mayBeDone && ALREADY_DONE.test(said)) return said
+      mayBeDone ||= said.startsWith('Error:') && !ALREADY_DONE.test(said)
+      expect(said).toMatch(new RegExp(`^Member +[0-9a-f]+ ${ANSWERS[verb]} cluster +[0-9a-f]+$`, 'm'))
       return said
     })
+  }
   const list = (name: string) => listMembers(members.endpoint(name))
   const idOf = (asked: string, name: string) => list(asked).find(({ called }) => called === name)!.id
   const namesIn = (asked: string) =>
@@ -240,7 +249,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
     async () => {
       const b = await members.reserve()
-      await succeed('a', 'member', 'add', b, '--learner', `--peer-urls=${members.peerUrl(b)}`)
+      await change('a', 'add', b, '--learner', `--peer-urls=${members.peerUrl(b)}`)
       members.start(b, initialCluster('a', 'b'))
       await eventually(() =>
         expect(list('a').find(({ called }) => called === 'b')).toMatchObject({ status: 'started', isLearner: 'true' }),
@@ -269,12 +278,11 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       timeoutMs: 60_000,
     },
     async () => {
-      const promoted = await succeed('a', 'member', 'promote', idOf('a', 'b'))
-      expect(promoted).toMatch(/^Member +[0-9a-f]+ promoted in cluster +[0-9a-f]+$/)
+      await change('a', 'promote', idOf('a', 'b'))
       present = ['a', 'b']
       await eventually(() => expect(list('b').map(({ isLearner }) => isLearner)).toEqual(['false', 'false']))
       const c = await members.reserve()
-      await succeed('b', 'member', 'add', c, `--peer-urls=${members.peerUrl(c)}`)
+      await change('b', 'add', c, `--peer-urls=${members.peerUrl(c)}`)
       expect(etcdctl('a', 'member', 'add', 'x', '--peer-urls=http://127.0.0.1:1'), 'a fourth, before c runs').toBe(
         'Error: etcdserver: re-configuration failed due to not enough started members',
       )
@@ -304,8 +312,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       await eventually(() => expect(namesIn('b')).toEqual(['a', 'b', 'c']))
 
       const elsewhere = members.peerUrl('b').replace('127.0.0.1', 'localhost')
-      const moved = await succeed('c', 'member', 'update', idOf('a', 'b'), `--peer-urls=${elsewhere}`)
-      expect(moved).toMatch(/^Member +[0-9a-f]+ updated in cluster +[0-9a-f]+$/)
+      await change('c', 'update', idOf('a', 'b'), `--peer-urls=${elsewhere}`)
       await eventually(() => {
         for (const name of present) {
           expect(list(name).find(({ called }) => called === 'b')!.peerUrl, `b's address as ${name} has it`).toBe(
@@ -329,8 +336,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       const removed = await leader()
       const other = present.find((name) => name !== removed)!
       present = present.filter((name) => name !== removed)
-      const said = await succeed(other, 'member', 'remove', idOf(other, removed))
-      expect(said).toMatch(/^Member +[0-9a-f]+ removed from cluster +[0-9a-f]+$/)
+      await change(other, 'remove', idOf(other, removed))
       expect(await members.exited(removed), 'how its process ended').toBe(0)
       expect(members.output(removed)).toContain(REMOVED)
       await writer.progress(20)
@@ -353,17 +359,18 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       // With two voters, one of which is down, nothing can be decided: a third helps.
       const d = await members.reserve()
       const [first, second] = present as [string, string]
-      const said = await succeed(first, 'member', 'add', d, '--learner', `--peer-urls=${members.peerUrl(d)}`)
+      const said = await change(first, 'add', d, '--learner', `--peer-urls=${members.peerUrl(d)}`)
       // The answer comes from the leader. The list of a follower may still lack the new member.
-      members.start(d, /ETCD_INITIAL_CLUSTER="(.*)"/.exec(said)![1])
+      const listed = list(await leader()).map(({ called, peerUrl }) => `${called || d}=${peerUrl}`)
+      members.start(d, /ETCD_INITIAL_CLUSTER="(.*)"/.exec(said)?.[1] ?? listed.join(','))
       await eventually(() => expect(list(first).find(({ called }) => called === d)?.status).toBe('started'))
-      await succeed(first, 'member', 'promote', idOf(first, d))
+      await change(first, 'promote', idOf(first, d))
       present = [first, second, d]
       const leads = await leader()
       const gone = present.find((name) => name !== leads)!
       await members.kill(gone)
       present = present.filter((name) => name !== gone)
-      await succeed(leads, 'member', 'remove', idOf(leads, gone))
+      await change(leads, 'remove', idOf(leads, gone))
       members.start(gone)
       expect(await members.exited(gone), 'how its process ended').toBe(0)
       expect(members.output(gone)).toContain(REMOVED)
@@ -383,7 +390,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     async () => {
       const last = await leader()
       for (const name of present.filter((one) => one !== last)) {
-        await succeed(last, 'member', 'remove', idOf(last, name))
+        await change(last, 'remove', idOf(last, name))
         present = present.filter((one) => one !== name)
         expect(await members.exited(name)).toBe(0)
       }
