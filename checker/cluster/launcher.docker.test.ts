@@ -4,7 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +15,8 @@ import { ensureImages } from '#cluster/images/ensure-images.ts'
 import { DEMO_IMAGE } from '#cluster/images/recipes.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { buildPrograms } from '../judge/judge-program.ts'
-import { CODE_MEMORY_BYTES } from '../judge/sandbox/pod-isolation.ts'
+import { PROGRAM } from '../judge/rpc/program-name.ts'
+import { CODE_MEMORY_BYTES, type Request } from '../judge/sandbox/pod-isolation.ts'
 
 const LAUNCHER = 'checker/cluster/launcher.mjs'
 const docker = new Dockerode()
@@ -32,8 +33,8 @@ afterAll(() => {
   rmSync(place, { recursive: true, force: true })
 })
 
-/** What the launcher answers to the question whether there is a wall. */
-async function answerIn(name: string, change: Dockerode.HostConfig): Promise<string> {
+/** What the launcher answers. Without a request, it only says whether there is a wall. */
+async function answerIn(name: string, change: Dockerode.HostConfig, request: Request = null): Promise<string> {
   const [shared, nothing] = ['shared', 'nothing'].map((folder) => join(place, name, folder)) as [string, string]
   for (const folder of [shared, nothing]) mkdirSync(folder, { recursive: true })
   const { Binds = [`${nothing}:/kit:ro`], ...rest } = change
@@ -53,7 +54,11 @@ async function answerIn(name: string, change: Dockerode.HostConfig): Promise<str
   })
   try {
     await container.start()
-    const ask = () => text(connect(join(shared, 'launcher.sock')).end('null\n'))
+    const ask = () => {
+      const socket = connect(join(shared, 'launcher.sock'))
+      socket.write(`${JSON.stringify(request)}\n`)
+      return text(socket)
+    }
     return await vi.waitFor(ask, { timeout: 60_000, interval: 200 })
   } finally {
     await container.remove({ force: true })
@@ -70,4 +75,12 @@ it.concurrent.each<[string, Dockerode.HostConfig, string]>([
   ['there is a network', { NetworkMode: 'host' }, 'does not enforce NetworkPolicies'],
 ])('when %s', { timeout: 120_000 }, async (name, change, answer) => {
   expect(await answerIn(name.replaceAll(' ', '-'), change)).toContain(answer)
+})
+
+it('gives a program enough memory to start, but not much more', async () => {
+  const program = `console.log('started')
+    try { Buffer.alloc(2 ** 29) } catch { console.log('refused') }`
+  writeFileSync(join(place, PROGRAM), program)
+  for (const path of [place, join(place, PROGRAM)]) chmodSync(path, 0o755)
+  expect(await answerIn('program', {}, { program: '/programs', pipes: '/shared' })).toMatch(/started.*refused/)
 })

@@ -14,6 +14,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { PROGRAM } from '../judge/rpc/program-name.ts'
 import { activityOf } from '../judge/sandbox/activity.ts'
+import { dataLimitBytes } from '../judge/sandbox/data-limit.ts'
 import { listenTo } from '../judge/sandbox/output.ts'
 import { CODE_MEMORY_BYTES, LAUNCHER, type LauncherMessage, type Request } from '../judge/sandbox/pod-isolation.ts'
 import { LIMITS, MEMORY_FLAG, type SandboxEnd } from '../judge/sandbox/sandbox.ts'
@@ -27,7 +28,6 @@ const CAPABILITIES = '00000000000000c0'
 const POLICY_WITHIN_MS = 30_000
 const CONNECTS_WITHIN_MS = 2_000
 const TELL_ACTIVITY_EVERY_MS = 500
-const NODE_BYTES = 64 * 1024 * 1024
 const FIRST_USER = 2 ** 24
 const LAST_USER = 2 ** 31 - 1
 /** Shells differ in the letter for the number of processes. */
@@ -63,7 +63,7 @@ async function run(
 ): Promise<SandboxEnd> {
   const user = randomInt(FIRST_USER, LAST_USER)
   const as = { uid: user, gid: user, cwd: '/', env: {} }
-  const kilobytes = Math.ceil((LIMITS.memoryBytes + NODE_BYTES) / 1024)
+  const kilobytes = Math.ceil(dataLimitBytes() / 1024)
   const command = [process.execPath, MEMORY_FLAG, join(program, PROGRAM), pipes]
   const child = spawn('/bin/sh', ['-c', WITH_LIMITS, 'sh', `${LIMITS.processes}`, `${kilobytes}`, ...command], {
     ...as,

@@ -12,12 +12,11 @@ import type { Readable } from 'node:stream'
 import { parseLdd } from '#cluster/images/host-program.ts'
 import { PROGRAM } from '../rpc/program-name.ts'
 import { activityOf } from './activity.ts'
+import { dataLimitBytes } from './data-limit.ts'
 import { listenTo } from './output.ts'
 import { LIMITS, MEMORY_FLAG, type Sandbox, type SandboxPlace } from './sandbox.ts'
 
 const SCRATCH_BYTES = 16 * 1024 * 1024
-/** Node's own threads and buffers, which are no heap. */
-const NODE_BYTES = 64 * 1024 * 1024
 const NOBODY = '65534'
 /** Folders of Linux distributions with the libraries that Node needs. Missing ones are left out. */
 const LIBRARIES = ['/usr/lib', '/usr/lib64', '/lib', '/lib64']
@@ -97,7 +96,7 @@ function argsOf({ program, pipes, packages }: Omit<SandboxPlace, 'owner'>, canSi
     '/tmp',
     '/prlimit',
     `--nproc=${LIMITS.processes}`,
-    `--data=${LIMITS.memoryBytes + NODE_BYTES + spaceForCode()}`,
+    `--data=${dataLimitBytes()}`,
     `--fsize=${SCRATCH_BYTES}`,
     '--core=0',
     '--nofile=256',
@@ -116,16 +115,6 @@ function librariesBesideNode(): readonly string[] {
     path.includes('/../lib/'),
   )
   return beside
-}
-
-let codeBytes: number | undefined
-
-/** From Node 24 on, half a gigabyte of addresses for compiled code is writable from the start. Linux counts it as data, used or not. */
-function spaceForCode(): number {
-  codeBytes ??= [...readFileSync('/proc/self/maps', 'utf8').matchAll(/^(\w+)-(\w+) rwxp/gm)]
-    .map(([, from = '', to = '']) => Number.parseInt(to, 16) - Number.parseInt(from, 16))
-    .reduce((sum, bytes) => sum + bytes, 0)
-  return codeBytes
 }
 
 let sizeIsKnown: boolean | undefined
