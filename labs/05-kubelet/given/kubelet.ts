@@ -250,6 +250,7 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
       reporter.stop()
       parts.prober.stop()
       workers.stop()
+      parts.statuses.stop()
       parts.podData.stop()
       await stopCreating()
       await server?.stop()

@@ -1,6 +1,6 @@
 /**
  * Writes pod statuses to the API server. There is one write at a time for each pod, always with the latest status, and
- * it is repeated until it succeeds.
+ * it is repeated until it succeeds or the kubelet stops.
  *
  * Callers pass a function that computes the status, because the object may change before the write: for example, a
  * controller has set a condition. The function gets the newest object. An unchanged status is not written.
@@ -27,6 +27,7 @@ interface Entry {
 
 export function createStatusWriter({ client, clock, log }: { client: ApiClient; clock: Clock; log: Log }) {
   const entries = new Map<string, Entry>()
+  let isStopped = false
 
   async function writeAll(entry: Entry): Promise<void> {
     while (entry.make) {
@@ -57,9 +58,18 @@ export function createStatusWriter({ client, clock, log }: { client: ApiClient; 
       if (hasGone(second, entry.pod)) return
       if (second instanceof StatusError) log.error(`status of pod ${namespace}/${name}`, second)
       else logIfBug(log, `status of pod ${namespace}/${name}`, second)
-      await new Promise<void>((resolve) => clock.setTimer(RETRY_MS, resolve))
+      await waitForRetry()
     }
     if (entries.get(uid) === entry) entry.make ??= make
+  }
+
+  /** After `stop`, this never resolves. Otherwise, a sync would go on to delete a pod whose last status is missing. */
+  function waitForRetry(): Promise<void> {
+    return new Promise((resolve) => {
+      clock.setTimer(RETRY_MS, () => {
+        if (!isStopped) resolve()
+      })
+    })
   }
 
   return {
@@ -90,6 +100,9 @@ export function createStatusWriter({ client, clock, log }: { client: ApiClient; 
       const entry = entries.get(podUid)
       if (entry) entry.make = undefined
       entries.delete(podUid)
+    },
+    stop() {
+      isStopped = true
     },
   }
 }

@@ -1,0 +1,33 @@
+import { expect, it, vi } from 'vitest'
+import { resources } from '#kit/api/resources.ts'
+import { ConnectionError } from '#kit/contracts/api-client.ts'
+import { silentLog } from '#kit/contracts/log.ts'
+import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { startKubelet } from '#kubelet/given/kubelet.ts'
+import { MemoryApiServer } from '#simulation/judge/memory-api-server.ts'
+import { inSimulatedTime } from '#simulation/judge/test-world.ts'
+import { hostWithoutDisk } from '#simulation/machine.ts'
+import { podWithScript } from '../../labs/05-kubelet/tests/fixtures.ts'
+
+const NODE = { nodeName: 'node-1', nodeIp: '10.244.0.11', podCidr: '10.244.1.0/24', rootDir: '/kubelet' }
+
+it('a stopped kubelet does not retry the status that it could not write', () =>
+  inSimulatedTime(async (world) => {
+    const { clock, entropy } = world
+    const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
+    const client = new MemoryApiServer(world).client()
+    const update = vi.spyOn(client, 'update')
+    const runtime = createFakeRuntime({ clock, entropy, images: ['brain-and-muscle/demo:1'] })
+    const host = hostWithoutDisk({ cpus: 4, memoryBytes: 2 ** 33 })
+    const kubelet = await startKubelet({ ...NODE, client, runtime, clock, log: silentLog, host })
+
+    update.mockRejectedValue(new ConnectionError('connection refused'))
+    await client.create(resources.pods, podWithScript('web', 'sleep 1000'))
+    await sleep(5_500)
+    expect(update.mock.calls.filter(([resource]) => resource === resources.pods).length).toBeGreaterThan(1)
+
+    await kubelet.stop()
+    update.mockClear()
+    await sleep(60_000)
+    expect(update).toHaveBeenCalledTimes(0)
+  }))
