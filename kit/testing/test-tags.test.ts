@@ -31,6 +31,12 @@ it('finds a file that mocks modules without a tag', () => {
   expect(parseTestFile('a.test.ts', headComment(['slow']) + code).project).toBe('slow-mocks')
 })
 
+it('gives a file with fake timers its own process', () => {
+  const code = 'beforeEach(() => void vi.useFakeTimers())\n'
+  expect(parseTestFile('a.test.ts', code).project).toBe('alone')
+  expect(parseTestFile('a.test.ts', headComment(['slow']) + code).project).toBe('slow')
+})
+
 it('reads a file with the line endings of Windows', () => {
   expect(parseTestFile('a.test.ts', headComment(['slow']).replaceAll('\n', '\r\n')).tags).toEqual(['slow'])
 })

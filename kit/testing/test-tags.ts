@@ -62,7 +62,7 @@ export function parseTestFile(path: string, text: string): TestFile {
   if (needsSlow && !tags.includes('slow')) {
     throw new Error(`${path} has the tag "${needsSlow}", so it also needs the tag "slow".`)
   }
-  return { path, tags, project: chooseProject(path, tags, /^\s*vi\.(mock|doMock)\(/m.test(text)) }
+  return { path, tags, project: chooseProject(path, tags, text) }
 }
 
 function parseTags(path: string, text: string): Tag[] {
@@ -78,8 +78,10 @@ function parseTags(path: string, text: string): Tag[] {
   })
 }
 
-function chooseProject(path: string, tags: readonly Tag[], mocksModules: boolean): ProjectName {
-  const needsOwnProcess = tags.includes('own-process')
+function chooseProject(path: string, tags: readonly Tag[], text: string): ProjectName {
+  const mocksModules = /^\s*vi\.(mock|doMock)\(/m.test(text)
+  // In a shared process, fake timers would also catch the retries that an earlier file's components are still making.
+  const needsOwnProcess = tags.includes('own-process') || text.includes('vi.useFakeTimers(')
   if (!tags.includes('slow')) {
     if (mocksModules || needsOwnProcess) return 'alone'
     return path.endsWith('.docker.test.ts') ? 'docker' : 'shared'

@@ -1,5 +1,7 @@
 /**
  * Two clients watch the same objects over real connections, and one of them never reads. The complete server runs, with all its buffers.
+ *
+ * @module-tag own-process
  */
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
