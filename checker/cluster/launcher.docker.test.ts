@@ -5,12 +5,12 @@
  * @module-tag own-process
  */
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { type AddressInfo, connect, createServer } from 'node:net'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import Dockerode from 'dockerode'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureImages } from '#cluster/images/ensure-images.ts'
 import { DEMO_IMAGE } from '#cluster/images/recipes.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -19,19 +19,15 @@ import { PROGRAM } from '../judge/rpc/program-name.ts'
 import { CODE_MEMORY_BYTES, type Request } from '../judge/sandbox/pod-isolation.ts'
 
 const LAUNCHER = 'checker/cluster/launcher.mjs'
+const API_PORT = 6443
 const docker = new Dockerode()
 const place = mkdtempSync(join(tmpdir(), 'launcher-'))
-const apiServer = createServer((connection) => connection.destroy())
 
 beforeAll(async () => {
   await ensureImages(docker, undefined, [DEMO_IMAGE])
-  await new Promise<void>((resolve) => apiServer.listen(0, '127.0.0.1', resolve))
   await buildPrograms(repositoryRoot, [LAUNCHER], place)
 })
-afterAll(() => {
-  apiServer.close()
-  rmSync(place, { recursive: true, force: true })
-})
+afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 /** What the launcher answers. Without a request, it only says whether there is a wall. */
 async function answerIn(name: string, change: Dockerode.HostConfig, request: Request = null): Promise<string> {
@@ -41,7 +37,7 @@ async function answerIn(name: string, change: Dockerode.HostConfig, request: Req
   const container = await docker.createContainer({
     Image: DEMO_IMAGE,
     Entrypoint: ['node', `/programs/${LAUNCHER}`],
-    Env: ['KUBERNETES_SERVICE_HOST=127.0.0.1', `KUBERNETES_SERVICE_PORT=${(apiServer.address() as AddressInfo).port}`],
+    Env: ['KUBERNETES_SERVICE_HOST=127.0.0.1', `KUBERNETES_SERVICE_PORT=${API_PORT}`],
     HostConfig: {
       NetworkMode: 'none',
       Memory: CODE_MEMORY_BYTES,
@@ -72,9 +68,22 @@ it.concurrent.each<[string, Dockerode.HostConfig, string]>([
   ['there are tests', { Binds: [`${place}:/kit:ro`] }, 'can read the tests'],
   ['there is a token', { Binds: [`${place}:/var/run/secrets/kubernetes.io:ro`] }, 'has a token for the API server'],
   ['memory has no limit', { Memory: 0 }, 'does not enforce limits'],
-  ['there is a network', { NetworkMode: 'host' }, 'does not enforce NetworkPolicies'],
 ])('when %s', { timeout: 120_000 }, async (name, change, answer) => {
   expect(await answerIn(name.replaceAll(' ', '-'), change)).toContain(answer)
+})
+
+it('when the API server can be reached', async () => {
+  const program = `net.createServer((socket) => socket.destroy()).listen(${API_PORT}, () => console.log('listening'))`
+  const apiServer = await docker.createContainer({
+    Image: DEMO_IMAGE,
+    Entrypoint: ['node', '--eval', program],
+    HostConfig: { NetworkMode: 'none' },
+  })
+  onTestFinished(() => apiServer.remove({ force: true }))
+  await apiServer.start()
+  await expect.poll(async () => String(await apiServer.logs({ stdout: true }))).toContain('listening')
+  const answer = await answerIn('network', { NetworkMode: `container:${apiServer.id}` })
+  expect(answer).toContain('does not enforce NetworkPolicies')
 })
 
 it('gives a program enough memory to start, but not much more', async () => {
