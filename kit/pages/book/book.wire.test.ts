@@ -63,6 +63,7 @@ describeWith(['chromium'], 'the book', () => {
   /** `waitForNavigation` would also resolve when the old page saves its place in the history. */
   const nextPage = () => new Promise((loaded) => page.once('load', loaded))
   const follow = (selector: string) => Promise.all([nextPage(), page.click(selector)])
+  const goBack = () => Promise.all([nextPage(), page.goBack()])
   const compressedSize = (names: Iterable<string>) =>
     [...names].reduce((sum, name) => sum + gzipSync(files.get(name)!).length, 0)
 
@@ -135,7 +136,7 @@ describeWith(['chromium'], 'the book', () => {
     await page.click('#all-answers')
     await open('read-4.3.html')
     await page.click('#all-answers')
-    await page.goBack()
+    await goBack()
     await page.evaluate('new Promise(requestAnimationFrame)')
     expect(await countVisible('#all-answers:not(:checked)')).toBe(1)
   })
@@ -159,7 +160,7 @@ describeWith(['chromium'], 'the book', () => {
     await page.reload()
     await expectAt(LATE_HEADING, top)
     await open('glossary.html')
-    await page.goBack()
+    await goBack()
     await expectAt(LATE_HEADING, top)
     expect(await countVisible('article details[open]')).toBe(1)
   })
@@ -193,7 +194,7 @@ describeWith(['chromium'], 'the book', () => {
   it.each([
     ['its tab', () => page.click('.pane-tabs button')],
     ['Back', () => page.evaluate('history.back()')],
-  ])("returns on a phone from the editor to the place in a step's guide, by %s", async (_, goBack) => {
+  ])("returns on a phone from the editor to the place in a step's guide, by %s", async (_, returnToGuide) => {
     await page.setViewport(PHONE)
     await open('lab-4.3.html#task')
     await page.waitForSelector('.cm-content')
@@ -202,7 +203,7 @@ describeWith(['chromium'], 'the book', () => {
     expect(top).toBeGreaterThan(await page.$eval('.pane-tabs', (tabs) => tabs.getBoundingClientRect().bottom))
     await page.click('#task ~ blockquote .source')
     await page.waitForSelector('#task', { hidden: true })
-    await goBack()
+    await returnToGuide()
     await expectAt('#task', top)
   })
 
