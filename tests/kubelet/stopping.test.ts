@@ -14,7 +14,6 @@ const NODE = { nodeName: 'node-1', nodeIp: '10.244.0.11', podCidr: '10.244.1.0/2
 it('a stopped kubelet does not retry the status that it could not write', () =>
   inSimulatedTime(async (world) => {
     const { clock, entropy } = world
-    const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
     const client = new MemoryApiServer(world).client()
     const update = vi.spyOn(client, 'update')
     const runtime = createFakeRuntime({ clock, entropy, images: ['brain-and-muscle/demo:1'] })
@@ -23,11 +22,11 @@ it('a stopped kubelet does not retry the status that it could not write', () =>
 
     update.mockRejectedValue(new ConnectionError('connection refused'))
     await client.create(resources.pods, podWithScript('web', 'sleep 1000'))
-    await sleep(5_500)
-    expect(update.mock.calls.filter(([resource]) => resource === resources.pods).length).toBeGreaterThan(1)
+    const statusWrites = () => update.mock.calls.filter(([resource]) => resource === resources.pods)
+    await world.until('a retry of the status', () => statusWrites().length > 1)
 
     await kubelet.stop()
     update.mockClear()
-    await sleep(60_000)
+    await world.pass(60_000)
     expect(update).toHaveBeenCalledTimes(0)
   }))
