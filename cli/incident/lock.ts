@@ -2,7 +2,7 @@
 import { linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readJsonFile } from '#cluster/data/cluster-directory.ts'
-import { commandLine } from '#kit/system/processes.ts'
+import { commandLine, processExists } from '#kit/system/processes.ts'
 import { FOLDER, LOCK } from './places.ts'
 
 const RETRY_MS = 200
@@ -53,17 +53,9 @@ function link(draft: string): boolean {
 
 function removeIfStale(): boolean {
   const holder = readJsonFile<Holder>(LOCK)
-  if (holder && isAlive(holder)) return false
+  if (holder && processExists(holder.pid) && commandLine(holder.pid) === holder.commandLine) return false
   // To look at a process takes time. Another command may have taken the lock over since.
   if (readJsonFile<Holder>(LOCK)?.pid !== holder?.pid) return false
   rmSync(LOCK, { force: true })
   return true
-}
-
-function isAlive(holder: Holder): boolean {
-  try {
-    return process.kill(holder.pid, 0) && commandLine(holder.pid) === holder.commandLine
-  } catch {
-    return false
-  }
 }

@@ -5,6 +5,7 @@
 import { chmodSync, linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { processExists } from './system/processes.ts'
 
 const NAME = 'brain-and-muscle-ports'
 const ours = new Set<string>()
@@ -21,7 +22,7 @@ function claimFile(file: string, owner: string): boolean {
   const found = read(file)
   if (found === '') return create(file, claim)
   const [pid, holder] = found.split(/ (.*)/)
-  if (holder !== owner && isAlive(Number(pid))) return false
+  if (holder !== owner && processExists(Number(pid))) return false
   // Only its user can remove a stale claim. All other users then compete for a second file beside it.
   return replace(file, found, claim) ?? claimFile(`${file}+`, owner)
 }
@@ -88,17 +89,6 @@ function read(file: string): string {
     return readFileSync(file, 'utf8')
   } catch {
     return ''
-  }
-}
-
-function isAlive(pid: number): boolean {
-  if (!pid) return false
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    // EPERM: it lives, and belongs to another user.
-    return codeOf(error) === 'EPERM'
   }
 }
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
-import { isAlive, killGroup, OWN_GROUP } from './processes.ts'
+import { isAlive, killGroup, OWN_GROUP, processExists } from './processes.ts'
 
 const WAIT = 'setInterval(() => {}, 1000)'
 
@@ -16,4 +16,8 @@ it('killGroup ends a process that hangs, and the process that it has started', a
   expect(pids.map(isAlive)).toEqual([true, true])
   killGroup(child)
   await expect.poll(() => pids.map(isAlive)).toEqual([false, false])
+})
+
+it('does not take a missing pid, or the number of a process group, for a process', () => {
+  expect([process.pid, 0, -1, Number.NaN].map(processExists)).toEqual([true, false, false, false])
 })

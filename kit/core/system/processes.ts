@@ -28,9 +28,19 @@ export function killGroup(child: ChildProcess): void {
 
 /** A process that has ended is not alive, also if its parent has not noticed that yet. */
 export function isAlive(pid: number): boolean {
-  if (isWindows) return exists(pid)
+  if (isWindows) return processExists(pid)
   const line = commandLine(pid)
   return line !== '' && !line.includes('<defunct>')
+}
+
+/** Unlike `isAlive`, this starts no `ps` on macOS. But a process exists until its parent has noticed its end. */
+export function processExists(pid: number): boolean {
+  try {
+    return pid > 0 && process.kill(pid, 0)
+  } catch (error) {
+    // The process belongs to another user.
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
+  }
 }
 
 /** "" when there is no such process, and on a Windows whose PowerShell may not run. */
@@ -40,7 +50,7 @@ export function commandLine(pid: number): string {
     if (process.platform === 'linux') return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
     if (!isWindows) return execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(pid)], { encoding: 'utf8' })
     // This is much quicker than PowerShell.
-    if (!exists(pid)) return ''
+    if (!processExists(pid)) return ''
     const query = `[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}').CommandLine`
     return execFileSync('powershell.exe', ['-NoProfile', '-Command', query], {
       encoding: 'utf8',
@@ -55,12 +65,4 @@ export function commandLine(pid: number): string {
 /** The path of a Unix socket or a named pipe with this name, for `listen` and `connect`. */
 export function localSocketPath(name: string): string {
   return join(isWindows ? '\\\\.\\pipe' : tmpdir(), name)
-}
-
-function exists(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
-  }
 }

@@ -9,6 +9,7 @@ import { killComponent } from '#cluster/operations/control-component.ts'
 import { noSuchComponent } from '#cluster/processes/running-state.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
+import { processExists } from '#kit/system/processes.ts'
 import type { MemberReport } from './describe-components.ts'
 import type { Processes } from './processes.ts'
 
@@ -27,7 +28,7 @@ export function localProcesses(directory: ClusterDirectory): Processes {
     isAlive(pid) {
       // A process in a container lives as long as its supervisor lists it.
       const { container, supervisorPid = pid } = state() ?? {}
-      return isAlive(container ? supervisorPid : pid)
+      return processExists(container ? supervisorPid : pid)
     },
     askMembers: async () => etcd?.ask(),
     kill: (component) => killComponent(directory, component),
@@ -38,15 +39,6 @@ export function localProcesses(directory: ClusterDirectory): Processes {
       return readFileSync(directory.logFile(component), 'utf8')
     },
     close: () => etcd?.close(),
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch {
-    return false
   }
 }
 
