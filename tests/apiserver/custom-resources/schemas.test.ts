@@ -148,6 +148,15 @@ it.each<[string, Schema, unknown, string]>([
   expect(`${first?.field}: ${first?.message}`).toBe(expected)
 })
 
+it.each([
+  { multipleOf: 0.1, valid: [0, 0.3, 0.7, -0.3], invalid: [0.35, 0.300001, 1e-12] },
+  { multipleOf: 0.01, valid: [0.07, 19.99], invalid: [19.995] },
+  { multipleOf: 2, valid: [4e12], invalid: [4e12 + 1, 2.5] },
+])('tolerates only rounding errors in a multiple of $multipleOf', ({ multipleOf, valid, invalid }) => {
+  const isValid = (value: number) => validateValue(value, { multipleOf }, undefined, 'x').length === 0
+  expect([...valid, ...invalid].filter(isValid)).toEqual(valid)
+})
+
 it('says only the first thing that is wrong with a text', () => {
   const schema = { type: 'string', minLength: 2, pattern: '^a' }
   expect(validateValue('b', schema, undefined, 'x').map(({ message }) => message)).toEqual([

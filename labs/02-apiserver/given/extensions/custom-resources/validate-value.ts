@@ -16,6 +16,9 @@ import { compiledPattern, hasFormat } from './formats.ts'
 import { type Schema, schemaOfField } from './schema.ts'
 import { oldField, oldItems } from './walk.ts'
 
+/** The rounding error that `multipleOf` tolerates. */
+const MAX_RELATIVE_ERROR = 1e-9
+
 /**
  * @param old the value before the update; undefined if there was none
  * @param path "spec.ports[0]"; "" for the whole object
@@ -89,7 +92,7 @@ function numberErrors(value: number, schema: Schema, path: string): FieldError[]
   const { minimum, exclusiveMinimum, maximum, exclusiveMaximum, multipleOf } = schema
   const isLow = minimum !== undefined && (exclusiveMinimum ? value <= minimum : value < minimum)
   const isHigh = maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum)
-  const isMultiple = !multipleOf || Number.isInteger(value / multipleOf)
+  const isMultiple = !multipleOf || isMultipleOf(value, multipleOf)
   return [
     ...(isMultiple ? [] : [wrong(path, value, `should be a multiple of ${multipleOf}`)]),
     ...(isHigh ? [wrong(path, value, `should be less than ${exclusiveMaximum ? '' : 'or equal to '}${maximum}`)] : []),
@@ -97,6 +100,16 @@ function numberErrors(value: number, schema: Schema, path: string): FieldError[]
       ? [wrong(path, value, `should be greater than ${exclusiveMinimum ? '' : 'or equal to '}${minimum}`)]
       : []),
   ]
+}
+
+/**
+ * Decimal fractions are not exact in binary: 0.3 / 0.1 is 2.9999999999999996. So, as upstream, only integers must divide
+ * exactly. Source: kube-openapi `pkg/validation/validate/values.go`.
+ */
+function isMultipleOf(value: number, factor: number): boolean {
+  if (Number.isInteger(value) && Number.isInteger(factor)) return value % factor === 0
+  const quotient = value / factor
+  return Math.abs(quotient - Math.round(quotient)) <= MAX_RELATIVE_ERROR * Math.abs(quotient)
 }
 
 function listErrors(list: readonly unknown[], schema: Schema, old: unknown, path: string): FieldError[] {
