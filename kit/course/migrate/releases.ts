@@ -1,5 +1,6 @@
 /** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
+  '1.1.0': 'ab5af62c',
   '1.0.0': '9e4acb12',
   '0.12.0': '2ad227ea',
   '0.11.0': 'f01e143c',
