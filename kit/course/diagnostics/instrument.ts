@@ -6,7 +6,7 @@
  *     await pass()           await $probe.waits(12, pass())
  *     pod.spec.nodeName = x  $probe.changes(13, pod.spec).nodeName = x
  */
-import { isLoop, type Node, withInsertions, wrapLoop } from './syntax-tree.ts'
+import { isLoop, type Node, withInsertions, wrapLoop } from '#loading/syntax-tree.ts'
 
 const CHANGING_METHOD = /^(push|pop|shift|unshift|splice|sort|reverse|fill)$/
 

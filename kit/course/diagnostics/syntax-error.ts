@@ -1,6 +1,7 @@
 /** Says where a file's syntax is wrong, and in a beginner's words if it is one of the usual mistakes. */
+
+import { parseSyntaxTree } from '#loading/syntax-tree.ts'
 import { describeInvisible, INVISIBLE } from './invisible.ts'
-import { parseSyntaxTree } from './syntax-tree.ts'
 
 export interface SyntaxProblem {
   readonly line: number

@@ -6,7 +6,6 @@
  */
 
 import { type Lab, quickTests, type Step } from '#course/catalog.ts'
-import { withWatchedLoops } from '#course/diagnostics/watch-loops.ts'
 import type { Figure } from '#course/runner/demos/figure.ts'
 import { explainSyntax } from '#course/runner/outcomes/explain-syntax.ts'
 import {
@@ -29,6 +28,7 @@ import { type RunTests, reachVerdicts } from '#course/runner/verdict/verdict.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { withCallRecords } from '#loading/call-records.ts'
+import { withWatchedLoops } from '#loading/watch-loops.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import type { Host } from '../linker/program.ts'
 import { mayPause } from '../workers/may-pause.ts'

@@ -5,9 +5,9 @@
  * the parts to write.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { LOOP_LIMIT_MS, type LoopPlace } from '#loading/loop-limit.ts'
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { LOOP_LIMIT_MS, type LoopPlace } from '../../diagnostics/loop-limit.ts'
 import type { Figure } from '../demos/figure.ts'
 
 export interface SourceLine {

@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { withWatchedLoops } from '#loading/watch-loops.ts'
 import { type Lab, quickTests, type Step } from '../../catalog.ts'
-import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import type { Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
+import { limitLoops } from '#loading/loop-limit.ts'
+import { withWatchedLoops } from '#loading/watch-loops.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { limitLoops } from '../../diagnostics/loop-limit.ts'
-import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import {
   faultOf,
   judgeStep,

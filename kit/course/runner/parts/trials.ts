@@ -1,5 +1,5 @@
 /** Prepares the code for the trials of `examine-parts.ts`, and reads their results. A terminal or a page runs them. */
-import { withOurLoopsLimited } from '../../diagnostics/watch-loops.ts'
+import { withOurLoopsLimited } from '#loading/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import { belongsTo } from '../demos/harm.ts'
 import {

@@ -6,7 +6,7 @@
 import { setMaxListeners } from 'node:events'
 import { BroadcastChannel } from 'node:worker_threads'
 import { afterAll, afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
-import { limitLoops } from '../../diagnostics/loop-limit.ts'
+import { limitLoops } from '#loading/loop-limit.ts'
 import { HEARTBEAT_MS, SIGNS_CHANNEL, type SignOfLife } from './signs-of-life.ts'
 import { recordOutput } from './test-output.ts'
 

@@ -9,9 +9,9 @@ import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
 import type { PoolRunnerInitializer } from 'vitest/node'
 import { learnersFiles } from '#loading/component-sources.ts'
+import { withWatchedLoops } from '#loading/watch-loops.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { withWatchedLoops } from '../../diagnostics/watch-loops.ts'
 import { IS_DEBUGGED } from './signs-of-life.ts'
 
 export interface LabSteps {

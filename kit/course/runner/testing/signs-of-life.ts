@@ -8,7 +8,7 @@
  */
 import { url as inspectorUrl } from 'node:inspector'
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
-import type { LoopPlace } from '../../diagnostics/loop-limit.ts'
+import type { LoopPlace } from '#loading/loop-limit.ts'
 import type { Printed } from '../outcomes/outcome.ts'
 
 /** It joins the threads of this process, and no other process. */

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
-import { compileModule } from '#loading/compile-module.ts'
+import { compileModule } from './compile-module.ts'
 import type { LoopPlace } from './loop-limit.ts'
 import { withWatchedLoops } from './watch-loops.ts'
 
