@@ -21,6 +21,10 @@ const SOLUTION = readFileSync(join(repositoryRoot, 'solutions/03-scheduler/queue
 const POP_WITHOUT_TIMERS = SOLUTION.replace('this.#wakeDue(nowMs)', '')
 const ONLY_NEW_PODS = SOLUTION.replace('if (!known) continue', 'continue')
 const WITH_MODULE_COUNTER = `${SOLUTION.replaceAll('this.#moves', 'moves')}let moves = 0\n`
+const WITH_OWN_COUNTER = SOLUTION.replace('#moves = 0', 'constructor() { this.changes = 0 }').replaceAll(
+  '#moves',
+  'changes',
+)
 
 let tree: PristineTree
 
@@ -130,6 +134,11 @@ describe('step 3.1', { timeout: 0 }, () => {
 
   it.each([
     ['a counter outside the class', WITH_MODULE_COUNTER, /passes when it runs alone.*`moves`/],
+    [
+      'a mistake beside a field that a constructor sets',
+      WITH_OWN_COUNTER.replace('this.changes++', ''),
+      /Fault in \S+moveAll(?!.* Note ).*Right .*pop, \S+retryLater/,
+    ],
     ['a lost export', SOLUTION.replace('export function backoffMs', 'function backoffMs'), /must export.*`backoffMs`/],
   ])('explains %s', async (_, text, explanation) => {
     writeFileSync(join(tree.root, QUEUE), text)

@@ -126,3 +126,10 @@ it('says so if the learner has imported a function as a type', () => {
     /remove unschedulable from your imports.*import \{[^}]*unschedulable/s,
   )
 })
+
+it('names the other methods that share a field with the printed one', () => {
+  const lab = readCatalog().find(({ number }) => number === 3)!
+  const wordsOf = (...names: string[]) => print(lab, lab.steps[0]!, ...names).replace(/\s+/g, ' ')
+  expect(wordsOf('pop')).toContain('uses this field in SchedulingQueue.retryLater and SchedulingQueue.moveAll.')
+  expect(wordsOf('add') + wordsOf()).not.toContain('uses this field')
+})

@@ -10,13 +10,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { findPart } from '#course/runner/hints/hints.ts'
+import type { Part } from '#course/runner/outcomes/outcome.ts'
+import { reachedFrom } from '#course/runner/parts/own-state.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { selectStep } from '#course/runner/session/selection.ts'
 import { printImports } from '#course/stubs/import-text.ts'
 import { missingImports, neededImports } from '#course/stubs/missing-imports.ts'
 import { type Passage, passageOf, readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
-import { pageWidth } from '#course/terminal/layout.ts'
+import { indent, pageWidth, wrap } from '#course/terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '#course/terminal/paint.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
@@ -81,8 +83,11 @@ export function solutionLines(
     lines.push(`  ${paint.good('Solution')}  ${paint.link(path)}`)
     if (ours) code(ours)
   }
+  const otherParts = ownParts.filter((part) => !shownParts.includes(part))
   for (const helper of step.whole ? [] : helpers) {
     heading(helper.symbol, '   the solution adds this, and uses it in the code above')
+    const note = sharedFieldNote(helper, readText(helper.path), otherParts)
+    if (note) lines.push(...indent(wrap(note, width - 4), 2), '')
     const file = ownFileOf(helper.path)
     if (passageOf(file, readText(file), helper.symbol)?.text === helper.text) {
       lines.push(`  ${paint.good('Yours is the same.')}`, '')
@@ -93,6 +98,18 @@ export function solutionLines(
   }
   lines.push(`  ${paint.quiet('Your code may look different: the tests check only what it does.')}`, '')
   return lines
+}
+
+/** A pasted method works only if the learner's other methods use its fields as ours do. */
+function sharedFieldNote(helper: Passage, source: string, otherParts: readonly Part[]): string | undefined {
+  const usesField = (part: string) =>
+    reachedFrom(source, part).some(({ symbol, kind, body }) => symbol === helper.symbol && kind === 'member' && !body)
+  const users = otherParts.map(({ symbol }) => symbol).filter(usesField)
+  if (users.length === 0) return undefined
+  return (
+    `The solution also uses this field in ${users.join(' and ')}. If your methods have a field of their own for ` +
+    'this purpose, change the pasted code to use yours. Otherwise, they must use this one, too.'
+  )
 }
 
 /** For each of the learner's files: the imports that these passages of the solution need there. */

@@ -93,7 +93,7 @@ describe('printing', { timeout: 0 }, () => {
     expect(stdout).toMatch(/✔ 3\.2.*your add.*Your code +-1.*step-2\.test\.ts:7:.*add 1 2\n.*-t "adds"/s)
     expect(stdout).toMatch(/comes from your add in step 3\.1\.\s+Next: npm run lab 3\.1, or npm run hint 3\.1 add\n/)
     expect(exitCode).toBe(0)
-    expect((await session.run('lab', '3.2', '-t', 'adds')).stdout).toMatch(/✖ 3\.2.*Fault in +add.*add 1 2\n/s)
+    expect((await session.run('lab', '3.2', '-t', 'adds')).stdout).toMatch(/✖ 3\.2.*Begin with +add.*add 1 2\n/s)
   })
 })
 

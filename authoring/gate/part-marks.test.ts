@@ -91,19 +91,23 @@ describe.each(sampledSteps)('step $id', { timeout: 0 }, ({ lab, step }) => {
     // If only tests with `waitsFor` find the mistake, the part is named once the awaited part is written.
     const awaited = outcome.tests.flatMap((test) => awaitedPart(test, outcome.parts)?.symbol ?? [])
     const last = Math.max(...awaited.map((symbol) => symbols.indexOf(symbol)))
-    const later = outcome.suspect || last < 0 ? outcome : await judge(symbols.slice(0, last + 1), [wrong])
-    expect(later.suspect?.part.symbol).toBe(wrong.symbol)
+    const later = blamedForCertain(outcome) || last < 0 ? outcome : await judge(symbols.slice(0, last + 1), [wrong])
+    expect(blamedForCertain(later)).toBe(wrong.symbol)
   })
 
   it.runIf(lab.core.steps.includes(step.id))('leads through a draft in which several parts are wrong', async () => {
     let wrong = firstMutantOfEachPart(step, symbols).slice(0, MAX_WRONG_PARTS)
     while (wrong.length > 1) {
-      const named = (await judge(symbols, wrong)).suspect?.part.symbol
+      const named = blamedForCertain(await judge(symbols, wrong))
       expect(wrong.map(({ symbol }) => symbol)).toContain(named)
       wrong = wrong.filter(({ symbol }) => symbol !== named)
     }
   })
 })
+
+function blamedForCertain({ blame }: StepOutcome): string | undefined {
+  return blame?.kind === 'certain' ? blame.part.symbol : undefined
+}
 
 function isPassed({ state }: { readonly state: string }): boolean {
   return state === 'passed'

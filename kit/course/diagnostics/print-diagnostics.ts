@@ -6,15 +6,18 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
-import { readDiagnostics } from './read-diagnostics.ts'
+import { findDiagnostics } from './find-diagnostics.ts'
+import { readProgram } from './read-diagnostics.ts'
 import type { Diagnostic } from './remark.ts'
+import { errorsAboutUndefined } from './type-errors.ts'
 
 /** Given code must see the learner's classes: to TypeScript, those of the solution are other types. */
 const paths = Object.fromEntries(
   Object.entries(LAB_OF).map(([component, lab]) => [`#${component}/*`, [`${withSlashes(root)}/labs/${lab}/src/*`]]),
 )
 const diagnostics = process.argv.slice(2).flatMap((file) => {
-  const remarks = readDiagnostics(root, { file, text: readFileSync(join(root, file), 'utf8') }, true, paths)
-  return remarks.map(({ text, lines }): Diagnostic => ({ text, file, line: lines[0]! }))
+  const { program, path } = readProgram(root, { file, text: readFileSync(join(root, file), 'utf8') }, paths)
+  const remarks = findDiagnostics(program, path, true).map(({ text, lines }) => ({ text, line: lines[0]! }))
+  return [...remarks, ...errorsAboutUndefined(program, path)].map((remark): Diagnostic => ({ ...remark, file }))
 })
 console.log(JSON.stringify(diagnostics))

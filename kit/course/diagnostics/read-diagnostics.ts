@@ -21,13 +21,22 @@ const libs = new Map(getLibFiles().map(({ fileName, text }) => [`${libFolderInMe
 /** The kit's files are parsed once. */
 const parsed = new Map<string, ts.SourceFile>()
 
+interface OwnFile {
+  readonly file: string
+  readonly text: string
+}
+
+export function readDiagnostics(root: string, source: OwnFile, hasFailed: boolean): Remark[] {
+  const { program, path } = readProgram(root, source)
+  return findDiagnostics(program, path, hasFailed)
+}
+
 /** @param paths where imports lead, in the place of what package.json says */
-export function readDiagnostics(
+export function readProgram(
   root: string,
-  { file, text }: { readonly file: string; readonly text: string },
-  hasFailed: boolean,
+  { file, text }: OwnFile,
   paths: ts.MapLike<string[]> = {},
-): Remark[] {
+): { program: ts.Program; path: string } {
   const path = join(root, file).replaceAll('\\', '/')
   const fileExists = (name: string) => libs.has(name) || (existsSync(name) && statSync(name).isFile())
   const readFile = (name: string) => (fileExists(name) ? (libs.get(name) ?? readFileSync(name, 'utf8')) : undefined)
@@ -47,5 +56,5 @@ export function readDiagnostics(
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
     writeFile() {},
   }
-  return findDiagnostics(ts.createProgram([path], { ...OPTIONS, paths }, host), path, hasFailed)
+  return { program: ts.createProgram([path], { ...OPTIONS, paths }, host), path }
 }

@@ -11,4 +11,6 @@ export interface Diagnostic {
   /** From the root. */
   readonly file: string
   readonly line: number
+  /** If it is about a value that may be undefined: what the line does with that value. */
+  readonly undefinedValue?: 'used' | 'passed on'
 }

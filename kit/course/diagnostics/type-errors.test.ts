@@ -21,6 +21,7 @@ it.each([
   'export function find(a: number): number | undefined { if (a) return a }',
   "export function pop(): number { throw new Error('not written') }",
   'export function add(all: number[]) { if (all.length > 9) return\n all.push(1) }',
+  'export class Queue { constructor() { this.count = 0 } pop() { return this.count } }',
 ])('has no note for %s', (text) => {
   expect(notesAbout(text)).toEqual([])
 })

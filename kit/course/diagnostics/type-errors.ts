@@ -3,6 +3,7 @@
  * annotation, a value that is "possibly undefined", a type that is not imported.
  */
 import { ts } from '@ts-morph/common'
+import type { Diagnostic } from './remark.ts'
 
 /** TypeScript's codes for code that does something else than its author meant. */
 const CODES = new Set([
@@ -30,6 +31,7 @@ const MIXED_PATHS = 7030
 const VAGUE_TYPE = /[Tt]ype '(\{\}|never|never\[\]|unknown|object|(Stored<)?ApiObject.*?)'/
 /** The value is right whenever it is there, it is only read, or it comes from Node, whose types may be missing. */
 const ONLY_STRICTNESS = /[Tt]ype '(undefined|null)' is not assignable|'readonly'|'node:/
+const MAY_BE_CAUSE = 'TypeScript finds an error that may be the cause:'
 
 interface TypeProblem {
   readonly text: string
@@ -43,10 +45,33 @@ export function typeErrorsThatMatter(program: ts.Program, file: ts.SourceFile): 
     const message = ts.flattenDiagnosticMessageText(messageText, '\n')
     if (!CODES.has(code) || VAGUE_TYPE.test(message) || ONLY_STRICTNESS.test(message) || isInType(file, start))
       return []
+    if (isAboutUndeclaredField(file, message)) return []
     const why = explain(message) || validStrings(program, file, start, code)
-    return { text: `TypeScript finds an error that may be the cause: ${message.split('\n', 1)[0]}${why}`, at: start }
+    return { text: `${MAY_BE_CAUSE} ${message.split('\n', 1)[0]}${why}`, at: start }
   })
   return [...diagnostics.flatMap((diagnostic) => missingReturn(file, diagnostic)), ...others]
+}
+
+/** The errors that `typeErrorsThatMatter` leaves out, although they can explain a TypeError about `undefined`. */
+export function errorsAboutUndefined(program: ts.Program, path: string): Omit<Diagnostic, 'file'>[] {
+  const file = program.getSourceFile(path)!
+  return program.getSemanticDiagnostics(file).flatMap(({ start = 0, messageText }) => {
+    const message = ts.flattenDiagnosticMessageText(messageText, '\n')
+    const isPassedOn = /[Tt]ype 'undefined' is not assignable/.test(message)
+    if (!isPassedOn && !/possibly .*'undefined'/.test(message)) return []
+    return {
+      text: `${MAY_BE_CAUSE} ${message.split('\n', 1)[0]}`,
+      line: file.getLineAndCharacterOfPosition(start).line + 1,
+      undefinedValue: isPassedOn ? 'passed on' : 'used',
+    }
+  })
+}
+
+/** In JavaScript, an assignment creates a field. That is only a mistake if the author has meant the one with a `#`. */
+function isAboutUndeclaredField({ text }: ts.SourceFile, message: string): boolean {
+  const name = /^Property '(\w+)' does not exist on type '[^']+'\.$/.exec(message)?.[1]
+  if (!name || text.includes(`#${name}`)) return false
+  return new RegExp(`this\\.${name}\\s*(\\?\\?|\\|\\|)?=(?!=)`).test(text)
 }
 
 function explain(message: string): string {

@@ -64,6 +64,8 @@ export interface TestOutcome extends Printed {
   readonly lacks?: string | undefined
   /** The test was skipped because of a `.only`, a `.skip`, or a choice of titles. */
   readonly isLeftOut?: boolean | undefined
+  /** This result comes from a trial. With all of the learner's code, the test fails in another way, or waits. */
+  readonly isFromTrial?: boolean
 }
 
 /** The results of the step's test files, in their order. */
@@ -100,6 +102,7 @@ export interface Part {
   readonly written: boolean
   /** The learner has begun the part, but has left the stub's `throw` in it. So it does not count as written. */
   readonly hasLeftoverThrow?: boolean
+  readonly isFileMissing?: boolean
   /** Where in the file it is to be written. */
   readonly line?: number | undefined
 }
@@ -118,28 +121,21 @@ export type StepStatus =
   /** The tests that have run find no mistake, but the learner has left others out. */
   | 'partly tested'
 
-/** What trials with the solution have shown: see `examine-parts.ts`. */
+/** Which part a report blames, and how sure it is. */
+export type Blame =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'guess'; readonly part: Part; readonly why: string; readonly others: readonly Part[] }
+  | { readonly kind: 'certain'; readonly part: Part; readonly why?: string; readonly hasMoreFaults?: boolean }
+
+/** A blame, with the test and the figure that show the mistake, if they differ from those of the verdict. */
+export interface Fault extends Pick<StepOutcome, 'shown' | 'harm'> {
+  readonly blame: Blame
+}
+
+/** What trials with the solution have shown, whichever part is blamed: see `parts/trials.ts`. */
 export interface Findings {
   /** The written parts with which all tests pass. */
   readonly confirmed?: readonly Part[] | undefined
-  /** The test fails with the learner's code of this part, and passes with the solution's. */
-  readonly suspect?: { readonly part: Part; readonly test: TestOutcome } | undefined
-  /** The trials could not tell which part is at fault. */
-  readonly isUnclear?: boolean
-  /** The fault is in one of these parts, which depend on each other. */
-  readonly candidates?: readonly Part[]
-  /** If no part is at fault for certain: where the learner should begin, and a sentence or two that say why. */
-  readonly start?: { readonly part: Part; readonly why: string } | undefined
-  /** Other parts seem to be wrong, too. The report is about the first one. */
-  readonly hasMoreFaults?: boolean | undefined
-  /** A plainer test than the one that was examined, which fails through the blamed parts. */
-  readonly shown?: TestOutcome | undefined
-  /** `shown` comes from a trial. With all of the learner's code, that test fails in another way. */
-  readonly isFromTrial?: boolean
-  /** What the mistake does to a cluster. The trials take this figure away if they choose a test about something else. */
-  readonly harm?: Figure | undefined
-  /** In a half-written step: the names of the learner's own fields and variables that the suspect uses. */
-  readonly ownState?: string | undefined
   /** In a half-written step: a test that prints something once the solution stands in for the missing parts. */
   readonly printing?: TestOutcome | undefined
   /** Why a trial was given up: some code did not end in it. */
@@ -148,8 +144,12 @@ export interface Findings {
 
 export interface StepOutcome extends StepRun, Findings {
   readonly status: StepStatus
-  /** The test to show; only a `wrong` step has one. */
+  /** The test to show, if `failingTest` says so. */
   readonly shown?: TestOutcome | undefined
+  /** What the mistake does to a cluster. */
+  readonly harm?: Figure | undefined
+  /** Undefined before the trials. */
+  readonly blame?: Blame
   /** For the report, if the step passes only with our code for the other steps. */
   readonly otherFault?: string
   /** How such a step has failed with all of the learner's code. */
@@ -212,6 +212,10 @@ export function earlyEndOf({ status, ending }: StepOutcome): Ending | undefined 
   return status === 'passed' && !ending?.unanswered ? undefined : ending
 }
 
+export function lacksFile({ parts }: StepOutcome): boolean {
+  return parts.some((part) => part.isFileMissing)
+}
+
 export function isNotBegun(parts: readonly Part[]): boolean {
   return parts.length > 0 && parts.every((part) => !part.written && !part.hasLeftoverThrow)
 }
@@ -246,18 +250,17 @@ export function passedParts({
  * In a whole component, it is the first stage that fails: `stage 2`.
  */
 export function faultOf(outcome: StepOutcome): string | null | undefined {
-  const { lab, status, suspect, start, isUnclear, shown, parts } = outcome
+  const { lab, status, blame, shown, parts } = outcome
+  const blamed = blamedParts(outcome)[0]?.symbol
   const stage = /^Stage \d+(?= of )/.exec(shown?.title ?? '')?.[0]
   if (stage) return stage.toLowerCase()
   const loop = (outcome.problem ?? outcome.endlessTrial)?.loop
   if (loop) {
     const symbols = [...parts, ...lab.steps.flatMap(({ hints }) => hints)].map(({ symbol }) => symbol)
-    return symbols.find((symbol) => symbol === loop.symbol) ?? start?.part.symbol ?? null
+    return symbols.find((symbol) => symbol === loop.symbol) ?? blamed ?? null
   }
-  if (suspect) return suspect.part.symbol
-  if (start) return start.part.symbol
-  if (status !== 'wrong') return undefined
-  if (isUnclear) return null
+  if (status !== 'wrong') return blamed
+  if (blame) return blamed ?? null
   const called = parts.filter(({ symbol, written }) => written && shown?.called?.includes(symbol))
   return called.length === 1 ? called[0]!.symbol : null
 }
@@ -275,8 +278,8 @@ export function printingTest({ tests, printing }: Pick<StepOutcome, 'tests' | 'p
 }
 
 /** The test that shows a mistake: in this step, in a trial of a half-written step, or in another step. */
-export function failingTest({ status, shown, suspect, firstFailure }: StepOutcome): TestOutcome | undefined {
-  return status === 'wrong' ? shown : (suspect?.test ?? firstFailure?.shown)
+export function failingTest({ status, shown, firstFailure }: StepOutcome): TestOutcome | undefined {
+  return status === 'wrong' || shown?.isFromTrial ? shown : firstFailure?.shown
 }
 
 /** The failure that has ended a whole test file, if the report is about one. */
@@ -292,9 +295,18 @@ export function reportedTitle(outcome: StepOutcome): string | undefined {
   return reportedProblem(outcome)?.during ?? (test && titleWithoutSource(test))
 }
 
-/** The parts that the line "Fault in" names. */
-export function blamedParts({ suspect, candidates = [] }: Findings): readonly Part[] {
-  return candidates.length === 0 && suspect ? [suspect.part] : candidates
+/** The likeliest part comes first. */
+export function blamedParts({ blame }: Pick<StepOutcome, 'blame'>): readonly Part[] {
+  if (blame?.kind === 'guess') return [blame.part, ...blame.others]
+  return blame?.kind === 'certain' ? [blame.part] : []
+}
+
+export function hasMistake({ status, shown, endlessTrial }: StepOutcome): boolean {
+  return status === 'wrong' || status === 'broken' || Boolean(shown?.isFromTrial || endlessTrial)
+}
+
+export function partsWithout(parts: readonly Part[], removed: readonly Part[] = []): Part[] {
+  return parts.filter((part) => removed.every(({ symbol }) => symbol !== part.symbol))
 }
 
 /** The title of a test ends with its source, for reports that show nothing else of the test. */

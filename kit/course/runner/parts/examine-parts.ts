@@ -22,44 +22,51 @@ import {
  */
 export type RunTrial = (replaced: readonly Part[], tests: readonly TestOutcome[]) => Promise<readonly TestOutcome[]>
 
+export interface Evidence extends Findings {
+  /** One part is at fault for certain. Of several parts, it may be any. */
+  readonly suspects: readonly Part[]
+  /** In a half-written step: the waiting test that has failed in a trial. */
+  readonly laterTest?: TestOutcome
+}
+
 /** @param otherParts the lab's chores, and the written parts of its other steps */
 export async function examineParts(
   outcome: StepOutcome,
   otherParts: readonly Part[],
   runTrial: RunTrial,
-): Promise<Findings | undefined> {
+): Promise<Evidence> {
   const { status, shown } = outcome
   if (status === 'begun') return confirmInOrder(outcome, runTrial)
   // Each trial of a test that was given up would take as long again.
-  if (status !== 'wrong' || !shown || timeLimitOf(shown.failure) !== undefined) return undefined
+  if (status !== 'wrong' || !shown || timeLimitOf(shown.failure) !== undefined) return { suspects: [] }
   const suspects = suspectsOf(shown, outcome, otherParts)
   const part = await findFault(suspects, shown, runTrial)
-  if (!part) return { isUnclear: true }
+  if (!part) return { suspects: [] }
   // The part may only have brought out the mistake of another one, for example by making its input.
   const others = suspects.filter((each) => each !== part)
   const othersExplainIt = others.length > 0 && (await runTrial(others, [shown])).length === 0
-  if (!othersExplainIt) return { suspect: { part, test: shown } }
+  if (!othersExplainIt) return { suspects: [part] }
   const other = others.length === 1 ? others[0] : await findFault(others, shown, runTrial)
-  return { isUnclear: true, candidates: [...(other ? [other] : others), part] }
+  return { suspects: [...(other ? [other] : others), part] }
 }
 
 /** Runs the tests that wait. While one fails, the learner's parts give way to the solution, from the last one on. */
-async function confirmInOrder({ parts, tests }: StepOutcome, runTrial: RunTrial): Promise<Findings> {
+async function confirmInOrder({ parts, tests }: StepOutcome, runTrial: RunTrial): Promise<Evidence> {
   const written = parts.filter((part) => part.written)
   const waiting = tests.filter(({ failure }) => readNotImplemented(failure))
   let failing: readonly TestOutcome[] = waiting.filter((test) => !awaitedPart(test, parts))
   // Without the tests that must not blame anything yet, this can find a fault, but cannot confirm a part.
   const hasAllTests = failing.length === waiting.length
-  let suspect: Findings['suspect']
+  let found: Evidence = { suspects: [] }
   for (let count = written.length; count > 0; count--) {
     failing = await runTrial(written.slice(count), failing)
     const [test] = failing
-    if (!test) return { confirmed: hasAllTests ? written.slice(0, count) : [], suspect }
-    suspect = { part: written[count - 1]!, test }
+    if (!test) return { ...found, confirmed: hasAllTests ? written.slice(0, count) : [] }
+    found = { suspects: [written[count - 1]!], laterTest: test }
   }
   // If a test fails without any part of this step, the cause is elsewhere.
-  const isCauseHere = suspect !== undefined && (await runTrial(written, [suspect.test])).length === 0
-  return { confirmed: [], suspect: isCauseHere ? suspect : undefined }
+  const isCauseHere = found.laterTest && (await runTrial(written, [found.laterTest])).length === 0
+  return isCauseHere ? found : { suspects: [] }
 }
 
 /** The parts that the test has called, and those of the step whose calls may not be recorded. */

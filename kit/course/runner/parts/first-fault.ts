@@ -9,19 +9,20 @@
 import type { Figure } from '../demos/figure.ts'
 import { belongsTo } from '../demos/harm.ts'
 import {
-  type Findings,
+  type Fault,
   hasPassed,
   mistakesOf,
   type Part,
+  partsWithout,
   type StepOutcome,
   type TestOutcome,
   timeLimitOf,
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
-import { codeAroundParts, codeOfParts, type LabTexts } from './judged-code.ts'
-import { usesOwnState } from './own-state.ts'
+import { codeAroundParts, codeOfParts, isDeclared, type LabTexts } from './judged-code.ts'
+import { reachedFrom, usesOwnState } from './own-state.ts'
 import type { TrialPlace } from './trials.ts'
-import { beginAmongShared, calledBy, likeliestFirst } from './where-to-begin.ts'
+import { calledBy, guessAmong, likeliestFirst } from './where-to-begin.ts'
 
 /** A part, or all parts of a file that share state of the learner's. */
 type Unit = readonly Part[]
@@ -31,7 +32,7 @@ export async function findFirstFault(
   outcome: StepOutcome,
   unconfirmed: readonly Part[],
   place: TrialPlace,
-): Promise<Findings | undefined> {
+): Promise<Fault | undefined> {
   // A trial brings our imports along, so it says nothing about a name that is not defined.
   const mistakes = mistakesOf(outcome.tests).filter(
     ({ failure }) => timeLimitOf(failure) === undefined && failure?.name !== 'ReferenceError',
@@ -52,23 +53,37 @@ export async function findFirstFault(
   }
   return last && describe(last.unit, last.failing[0]!, last.failing)
 
-  async function describe(unit: Unit, inTrial: TestOutcome, failing: readonly TestOutcome[]): Promise<Findings> {
+  async function describe(unit: Unit, inTrial: TestOutcome, failing: readonly TestOutcome[]): Promise<Fault> {
     const own = mistakes.find(({ title }) => title === inTrial.title)!
     const isAlike = failAlike(own, inTrial)
-    // The lines of a trial's code are not those of the learner's file.
-    const shown = isAlike ? own : { ...inTrial, trace: undefined, failure: { ...inTrial.failure!, code: undefined } }
+    const shown = isAlike ? own : fromTrial(inTrial)
     const harm = figureFor(own, failing, outcome)
-    const found = { shown, harm, isFromTrial: !isAlike, hasMoreFaults: units.length > 1 }
     const open = unit.filter((part) => unconfirmed.includes(part))
     const called = calledBy(inTrial, open)
     const suspects = called.length > 0 ? called : open
     // Our methods may have failed in the trial only because they cannot read the learner's data.
     const isCertain = suspects.length === 1 && (isAlike || !sharing.includes(unit[0]!))
-    if (isCertain) return { ...found, suspect: { part: suspects[0]!, test: shown } }
+    if (isCertain) {
+      const part = suspects[0]!
+      // A part may have failed its trial only because of the learner's state, or of a helper that both parts call.
+      const others = partsWithout(unconfirmed, [part, ...sharing]).filter((other) => !shareHelper(part, other, place))
+      return { shown, harm, blame: { kind: 'certain', part, hasMoreFaults: others.length > 0 && !outcome.leftOutBy } }
+    }
     const candidates = likeliestFirst(suspects, outcome)
     const first = (await findHelpfulReplacement(candidates, unit, shown, outcome, place)) ?? candidates[0]!
-    return { ...found, ...beginAmongShared(first, candidates, place) }
+    return { shown, harm, blame: guessAmong([first, ...partsWithout(candidates, [first])], outcome, place) }
   }
+}
+
+/** The lines of a trial's code are not those of the learner's file. */
+export function fromTrial({ failure, ...test }: TestOutcome): TestOutcome {
+  return { ...test, isFromTrial: true, trace: undefined, failure: failure && { ...failure, code: undefined } }
+}
+
+function shareHelper(a: Part, b: Part, place: TrialPlace): boolean {
+  if (a.file !== b.file || !isDeclared(place, a)) return false
+  const helpersOf = ({ file, symbol }: Part) => reachedFrom(place.read(file), symbol).slice(1)
+  return helpersOf(a).some(({ body, symbol }) => body && helpersOf(b).some((each) => each.symbol === symbol))
 }
 
 /**

@@ -15,10 +15,11 @@ import type { Lab } from '../../catalog.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import type { Task } from '../../stubs/generate-stub.ts'
 import { mixParts } from '../../stubs/mix-parts.ts'
+import { solutionWithOwnFields } from './own-state.ts'
 
 /** Texts that take the place of the learner's files, by path from the root. */
 export type LabTexts = ReadonlyMap<string, string>
-type Placed = Pick<Task, 'symbol' | 'file'>
+export type Placed = Pick<Task, 'symbol' | 'file'>
 
 /** Each trial asks about the same files again, and to parse them takes longer than its tests. */
 const MAX_REMEMBERED_LENGTH = 50_000
@@ -138,7 +139,7 @@ function mix(code: LabCode, file: string, replaced: readonly Placed[]): string |
   try {
     const own = code.prepare?.(file, code.read(file)) ?? code.read(file)
     const symbols = replaced.map(({ symbol }) => symbol)
-    return mixParts(own, code.read(solutionFile(file)), symbols, code.suffix)
+    return mixParts(own, solutionWithOwnFields(code, file), symbols, code.suffix)
   } catch {
     return undefined
   }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { withWatchedLoops } from '#loading/watch-loops.ts'
 import { type Lab, quickTests, type Step } from '../../catalog.ts'
-import type { Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
+import type { Fault, Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import type { LabCode } from './judged-code.ts'
@@ -18,7 +18,7 @@ export async function runPartTrials(
   runner: LabRunner,
   outcome: StepOutcome,
   events: Pick<RunEvents, 'silent'> = {},
-): Promise<Findings | undefined> {
+): Promise<(Findings & Fault) | undefined> {
   const { lab, step } = outcome
   if (step.whole) return undefined
   // A trial would halt at the learner's breakpoints, in code that is not theirs.

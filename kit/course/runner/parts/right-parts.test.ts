@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { codeForSandbox, isPresent, type LabCode, withOurParts } from './judged-code.ts'
-import { usesOwnState } from './own-state.ts'
 import { findRightParts } from './right-parts.ts'
 
 const FILE = 'labs/03-scheduler/src/sums.ts'
@@ -68,15 +67,6 @@ function shared() { return 2 }
   it('counts a part that has moved to a file of its own, and not one that is missing', () => {
     const code = codeOf("export { myAdd as add } from './mine.ts'")
     expect(['add', 'pop'].filter((symbol) => isPresent(code, part(symbol)))).toEqual(['add'])
-  })
-
-  it('knows that a field with our name may hold something else', () => {
-    const queue = (value: string) => `export class Queue { #keys = ${value}; add() { this.#keys } }`
-    const isOwn = (value: string) => {
-      const read = (path: string) => queue(path === FILE ? value : 'new Set<string>()')
-      return usesOwnState({ ...codeOf(''), read }, { ...part('Queue.add'), task: '', written: true })
-    }
-    expect(['[]', 'new Map()', 'new Set()'].map(isOwn)).toEqual([true, true, false])
   })
 
   it.each(['export function pop() {}', 'export function add( {'])('does not stand in for it: %s', (own) => {

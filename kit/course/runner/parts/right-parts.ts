@@ -4,9 +4,7 @@
  *
  * Parts that pass together are right, too. That saves runs, and lets the methods of a class store their data as they like.
  */
-import type { Task } from '../../stubs/generate-stub.ts'
-
-type Placed = Pick<Task, 'symbol' | 'file'>
+import type { Placed } from './judged-code.ts'
 
 /** @param passes runs the tests with these parts of the learner's, and ours for the rest of the step */
 export async function findRightParts<Part extends Placed>(

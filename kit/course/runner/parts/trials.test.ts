@@ -3,6 +3,7 @@ import { limitLoops } from '#loading/loop-limit.ts'
 import { withWatchedLoops } from '#loading/watch-loops.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import {
+  blamedParts,
   faultOf,
   judgeStep,
   loopFailure,
@@ -68,29 +69,45 @@ it.each([
 ])('names both parts that share state of their own through %s', async (_, own) => {
   // The failing test passes with our `take`, but neither part passes all tests beside ours.
   const examined = await examine(own, async (trial) => (trial.titles ? passesWithTake(trial) : { tests: [failed] }))
-  expect(examined.candidates).toEqual(labParts.toReversed())
-  expect(examined.suspect).toBeUndefined()
-  expect(examined.start?.why).toMatch(/This is a guess\. You store data in `(#own|all)`/)
+  expect(blamedParts(examined)).toMatchObject(labParts.toReversed())
+  expect(examined.blame).toMatchObject({ kind: 'guess', why: expect.stringMatching(/You store data in `(#own|all)`/) })
   expect(faultOf(examined)).toBe('Box.take')
+})
+
+it.each([
+  ['state', box('#own = []\nput(a) { return "wrong" }\ntake() { return this.#own }')],
+  ['a helper', box('put(a) { return this.#help() }\ntake() { return this.#help() }\n#help() {}')],
+])('does not tell of more mistakes if another part may only fail through %s', async (_, own) => {
+  const { blame } = await examine(own, async ({ texts }) => {
+    const isOurs = /put\(value\).*of the solution/s.test(texts.get(FILE) ?? '')
+    return { tests: [isOurs ? { ...failed, state: 'passed' } : failed] }
+  })
+  expect(blame).toMatchObject({ kind: 'certain', part: { symbol: 'Box.put' }, hasMoreFaults: false })
 })
 
 it('blames no part if replacing another one helps, too', async () => {
   const examined = await examine(SOLUTION, async () => ({ tests: [{ ...failed, state: 'passed' }] }))
-  expect(examined.suspect).toBeUndefined()
-  expect(examined.start?.why).toContain('This is a guess')
+  expect(examined.blame).toMatchObject({ kind: 'guess', why: expect.stringContaining('Each passes the quick tests') })
 })
 
 it('only guesses from the calls if no replacement helps', async () => {
   const examined = await examine(SOLUTION, async () => ({ tests: [failed] }), { ...failed, called: ['Box.take'] })
-  expect(examined.suspect).toBeUndefined()
-  expect(examined.start).toMatchObject({ part: { symbol: 'Box.take' }, why: expect.stringContaining('is a guess') })
+  expect(examined.blame).toMatchObject({
+    kind: 'guess',
+    part: { symbol: 'Box.take' },
+    why: expect.stringContaining('is a guess'),
+  })
 })
 
 it('says where to begin after a timeout, and runs no trial', async () => {
   const run = vi.fn()
   const failure = { name: 'Error', message: 'Test timed out in 10000ms.' }
   const examined = await examine(SOLUTION, run, { ...failed, failure, called: ['Box.take'] })
-  expect(examined.start).toMatchObject({ part: { symbol: 'Box.take' }, why: expect.stringContaining('does not end') })
+  expect(examined.blame).toMatchObject({
+    kind: 'guess',
+    part: { symbol: 'Box.take' },
+    why: expect.stringContaining('does not end'),
+  })
   expect(run).not.toHaveBeenCalled()
 })
 
@@ -98,7 +115,7 @@ it('says where to begin if the thread of the tests has crashed, or was given up'
   const crashed = { tests: [], problem: { name: 'Error', message: `box.test.ts ${NOT_RUN}` } }
   const outcome = judgeStep({ lab, step, ...crashed }, () => labParts)
   const place = { ...CODE, labParts, tasks: labParts, read: () => SOLUTION, run: async () => crashed }
-  expect((await findByTrials(outcome, place))?.start?.why).toContain('This is a guess')
+  expect((await findByTrials(outcome, place)).blame.kind).toBe('guess')
 })
 
 it("tells of an endless loop in a trial, with its line in the learner's file", async () => {
@@ -132,7 +149,10 @@ it("blames the learner's part, and no loop, if its result keeps a loop of ours f
   const outcome = judgeStep({ lab, step, tests: [failed] }, () => labParts)
   const read = (path: string) => (path === FILE ? own : ours)
   const findings = await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })
-  expect(findings).toMatchObject({ suspect: { part: { symbol: 'Box.put' } }, confirmed: [{ symbol: 'Box.take' }] })
+  expect(findings).toMatchObject({
+    blame: { kind: 'certain', part: { symbol: 'Box.put' } },
+    confirmed: [{ symbol: 'Box.take' }],
+  })
   expect(onEndless).not.toHaveBeenCalled()
 })
 
@@ -163,7 +183,7 @@ it.each([
     const state = texts.get(FILE)?.includes('of the solution') ? 'passed' : 'failed'
     return { tests: [...(titles ? [ofAnotherFault] : []), { ...failed, state }, { ...long, state }] }
   }
-  expect((await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run }))?.shown).toBe(shown)
+  expect((await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })).shown).toBe(shown ?? long)
 })
 
 describe('a report whose figure has chosen a later test', () => {
@@ -196,7 +216,7 @@ describe('a report whose figure has chosen a later test', () => {
       ],
       figure,
     )
-    expect(examined).toMatchObject({ shown: failed, suspect: { test: failed }, harm: undefined })
+    expect(examined).toMatchObject({ shown: failed, harm: undefined })
   })
 
   it("has no figure that may come from another part's mistake", async () => {
@@ -204,7 +224,11 @@ describe('a report whose figure has chosen a later test', () => {
       [failed, 'put'],
       [later, 'take'],
     ])
-    expect(examined).toMatchObject({ suspect: { part: { symbol: 'Box.put' } }, shown: failed, harm: undefined })
+    expect(examined).toMatchObject({
+      blame: { kind: 'certain', part: { symbol: 'Box.put' } },
+      shown: failed,
+      harm: undefined,
+    })
   })
 
   it('keeps a figure that the blamed part explains, although another part is wrong, too', async () => {
@@ -216,7 +240,7 @@ describe('a report whose figure has chosen a later test', () => {
       ],
       figure,
     )
-    expect(examined).toMatchObject({ hasMoreFaults: true, harm: figure })
+    expect(examined).toMatchObject({ blame: { hasMoreFaults: true }, harm: figure })
   })
 
   it('does not blame a part whose trial has only run out of time', async () => {

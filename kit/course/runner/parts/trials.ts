@@ -3,12 +3,14 @@ import { withOurLoopsLimited } from '#loading/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import { belongsTo } from '../demos/harm.ts'
 import {
-  blamedParts,
+  type Blame,
+  type Fault,
   type Findings,
   hasPassed,
   isEndless,
   mistakesOf,
   type Part,
+  partsWithout,
   printingTest,
   type StepOutcome,
   type StepRun,
@@ -17,22 +19,15 @@ import {
   timeLimitOf,
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
-import { examineParts, type RunTrial } from './examine-parts.ts'
-import { findFirstFault } from './first-fault.ts'
+import { type Evidence, examineParts, type RunTrial } from './examine-parts.ts'
+import { findFirstFault, fromTrial } from './first-fault.ts'
 import { codeOfParts, isDeclared, isPresent, type LabCode, withOurParts } from './judged-code.ts'
 import { nameState, ownStateOf, usesOwnState } from './own-state.ts'
 import { findRightParts } from './right-parts.ts'
-import {
-  beginAmongShared,
-  calledBy,
-  findLeakingState,
-  findMissingPart,
-  guessStart,
-  NO_TRIALS,
-  UNCLEAR_TRIALS,
-} from './where-to-begin.ts'
+import { calledBy, findLeakingState, findMissingPart, guessAmong, guessFromRun } from './where-to-begin.ts'
 import type { LabPart } from './written-parts.ts'
 
+const NO_TRIALS = 'our solution cannot stand in for your functions here'
 /** The share of another test's length below which a test counts as simpler. */
 const MUCH_SHORTER = 2 / 3
 /** A test with this many characters takes about four lines of a report, which is simple enough. */
@@ -54,8 +49,8 @@ export interface TrialPlace extends LabCode {
   run(trial: Trial): Promise<Pick<StepRun, 'tests' | 'problem'> | undefined>
 }
 
-/** Undefined if there is nothing to find out. */
-export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Promise<Findings | undefined> {
+/** The trials first collect evidence. Then the blame is decided once. */
+export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Promise<Findings & Fault> {
   let isStopped = false
   const run: TrialPlace['run'] = async (trial) => {
     // After code that has blocked its process, each further trial could take as long again.
@@ -64,54 +59,64 @@ export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Pro
     return ran
   }
   const place = { ...given, run }
-  const mistake = findMissingPart(outcome, place) ?? (await findLeakingState(outcome, place))
-  const found = await findRightAndWrong(outcome, mistake ?? (await findFault(outcome, place)), place)
-  const findings = found && !mistake ? await choosePartAndTest(outcome, found, place) : found
-  return withPlaceToBegin(outcome, findings, place, UNCLEAR_TRIALS)
+  const plainFault = findMissingPart(outcome, place) ?? (await findLeakingState(outcome, place))
+  const evidence = plainFault ? { suspects: [] } : await collectEvidence(outcome, place)
+  const { printing, endlessTrial } = evidence
+  const findings = { printing, endlessTrial, confirmed: await confirmParts(outcome, evidence, place) }
+  const fault = plainFault ?? (await chooseFault({ ...outcome, ...findings }, evidence, place))
+  return { ...findings, ...fault, blame: withLine(fault.blame, place) }
 }
 
 /** What can be said under a debugger, or on a site that lacks the solution. */
-export function findWithoutTrials(outcome: StepOutcome, code: LabCode): Findings | undefined {
-  return withPlaceToBegin(outcome, findMissingPart(outcome, code), code, NO_TRIALS)
-}
-
-/** Makes sure that a mistake comes with a part to work on, and with the line of that part. */
-function withPlaceToBegin(
-  outcome: StepOutcome,
-  findings: Findings | undefined,
-  code: LabCode,
-  reason: string,
-): Findings | undefined {
-  const suspect = findings?.suspect
-  if (suspect) return { ...findings, suspect: { ...suspect, part: withLine(suspect.part, code) } }
-  const start = findings?.start ?? guessStart({ ...outcome, ...findings }, code, reason)
-  return start ? { ...findings, start: { ...start, part: withLine(start.part, code) } } : findings
+export function findWithoutTrials(outcome: StepOutcome, code: LabCode): Fault {
+  return { blame: withLine(findMissingPart(outcome, code)?.blame ?? guessFromRun(outcome, code, NO_TRIALS), code) }
 }
 
 /** If the failing test has not led to the only wrong part, the report is about the first wrong part instead. */
-async function choosePartAndTest(outcome: StepOutcome, findings: Findings, place: TrialPlace): Promise<Findings> {
-  const { confirmed = [], endlessTrial } = findings
-  const blamed = blamedParts(findings)
-  const isAmong = (parts: readonly Part[], { symbol }: Part) => parts.some((part) => part.symbol === symbol)
-  const unconfirmed = outcome.parts.filter((part) => part.written && !isAmong(confirmed, part))
-  const isElsewhere = findings.suspect !== undefined && !isAmong(outcome.parts, findings.suspect.part)
+async function chooseFault(outcome: StepOutcome, { suspects, laterTest }: Evidence, place: TrialPlace): Promise<Fault> {
+  const { status, parts, shown, confirmed, endlessTrial, leftOutBy } = outcome
+  if (laterTest && suspects.length === 1) return laterFault(suspects[0]!, laterTest, place)
+  const guess = guessFromRun(outcome, place)
+  if (status !== 'wrong' || endlessTrial || timeLimitOf(shown?.failure)) return { blame: guess }
+
+  // A part that gets a ✔ is no longer a suspect, unless all of them get one.
+  const left = partsWithout(suspects, confirmed)
+  const blamed = left.length > 0 ? left : suspects
+  const unconfirmed = partsWithout(parts, confirmed).filter((part) => part.written)
+  const isElsewhere = suspects.length === 1 && partsWithout(suspects, parts).length === 1
   // With only some of the tests, no part is confirmed, and the learner has asked about one test anyway.
-  const isExplained =
-    isElsewhere || (outcome.leftOutBy ? blamed.length > 0 : unconfirmed.every((part) => isAmong(blamed, part)))
-  const hasCause = endlessTrial !== undefined || outcome.shown?.failure?.name === 'ReferenceError'
-  if (outcome.status === 'wrong' && !hasCause && !isExplained) {
-    const first = await findFirstFault(outcome, unconfirmed, place)
-    if (first)
-      return { ...first, confirmed: findings.confirmed, hasMoreFaults: first.hasMoreFaults && !outcome.leftOutBy }
-  }
+  const isExplained = isElsewhere || (leftOutBy ? blamed.length > 0 : partsWithout(unconfirmed, blamed).length === 0)
+  const needsSearch = !isExplained && shown?.failure?.name !== 'ReferenceError'
+  const first = needsSearch && (await findFirstFault(outcome, unconfirmed, place))
+  if (first) return first
+
+  const example = await chooseExample(outcome, blamed, unconfirmed.length > 1, place)
+  const isCertain = suspects.length === 1 || (blamed.length === 1 && isExplained)
+  if (isCertain) return { ...example, blame: { kind: 'certain', part: blamed[0]! } }
+  return { ...example, blame: blamed.length > 0 ? guessAmong(blamed, outcome, place) : guess }
+}
+
+/** A test waits for parts that are not written, but it fails even if the solution stands in for them. */
+function laterFault(part: Part, test: TestOutcome, code: LabCode): Fault {
+  const state = nameState(ownStateOf(code, [part]))
+  const why =
+    `You store data in ${state}, which our code does not know. If this test depends on that data, your function ` +
+    'may well be right. In that case, go on with the next part.'
+  return { shown: fromTrial(test), blame: state ? { kind: 'guess', part, why, others: [] } : { kind: 'certain', part } }
+}
+
+async function chooseExample(
+  outcome: StepOutcome,
+  blamed: readonly Part[],
+  mayHaveMoreFaults: boolean,
+  place: TrialPlace,
+): Promise<Omit<Fault, 'blame'>> {
   const simpler = await findSimplerTest(outcome, blamed, place)
-  const suspect = findings.suspect && { ...findings.suspect, test: simpler ?? findings.suspect.test }
-  const chosen: Findings = simpler ? { ...findings, suspect, shown: simpler } : findings
-  const shown = simpler ?? outcome.shown
-  if (!outcome.harm || !shown || belongsTo(outcome.harm, shown.title)) return chosen
+  const shown = simpler ?? outcome.shown!
+  if (!outcome.harm || belongsTo(outcome.harm, shown.title)) return { shown }
   // A figure about another situation still shows the harm of the only wrong part, unless its case comes later.
   const comesLater = simpler !== undefined && outcome.shown?.texts?.waitsFor !== undefined
-  return unconfirmed.length > 1 || comesLater ? { ...chosen, harm: undefined } : chosen
+  return mayHaveMoreFaults || comesLater ? { shown, harm: undefined } : { shown }
 }
 
 /** Only the files of these parts are changed, because parsing all others would slow down each trial. */
@@ -150,30 +155,22 @@ function lengthOf({ texts, failure }: TestOutcome): number {
   return [texts?.scenario, texts?.input, failure?.expected ?? failure?.message].join('').length
 }
 
-async function findRightAndWrong(
+async function confirmParts(
   outcome: StepOutcome,
-  findings: Findings | undefined,
+  evidence: Evidence,
   place: TrialPlace,
-): Promise<Findings | undefined> {
+): Promise<Findings['confirmed']> {
   // Some of the tests can find a fault, but they cannot show that a part is right.
-  if (outcome.leftOutBy) return findings && { ...findings, confirmed: undefined }
+  if (outcome.leftOutBy) return undefined
+  const { suspects, confirmed, endlessTrial } = evidence
   const written = outcome.parts.filter((part) => part.written)
-  const isSettled = outcome.parts.length < 2 || findings?.confirmed?.length === written.length
+  const isSettled = outcome.parts.length < 2 || confirmed?.length === written.length
   // Each trial of a test that was given up would take as long again.
-  const isSlow = timeLimitOf(outcome.shown?.failure) !== undefined || isStuck(outcome.problem ?? findings?.endlessTrial)
-  if (isSettled || isSlow) return findings
-  const confirmed = await confirmParts({ ...outcome, ...findings }, written, place)
-  // A part that gets a ✔ is no longer a candidate, unless all of them get one.
-  const left = findings?.candidates?.filter((part) => confirmed.every(({ symbol }) => symbol !== part.symbol)) ?? []
-  if (left.length === 0) return { ...findings, confirmed }
-  const start = findings?.start && { ...findings.start, part: left[0]! }
-  return { ...findings, confirmed, candidates: left, start }
-}
-
-async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
+  const isSlow = timeLimitOf(outcome.shown?.failure) !== undefined || isStuck(outcome.problem ?? endlessTrial)
+  if (isSettled || isSlow) return confirmed
   const candidates = written.filter((part) => isPresent(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
   // A trial has already shown that a test fails with this part, even if our code stands in for the others.
-  const wrong = outcome.status === 'wrong' ? outcome.suspect?.part.symbol : undefined
+  const wrong = outcome.status === 'wrong' && suspects.length === 1 ? suspects[0]!.symbol : undefined
   return findRightParts(candidates, async (own) => {
     if (own.some(({ symbol }) => symbol === wrong)) return false
     const texts = codeOfParts(place, outcome.step.id, own)
@@ -186,7 +183,7 @@ function isStuck(problem: TestFailure | undefined): boolean {
   return isEndless(problem) && !problem?.loop
 }
 
-async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
+async function collectEvidence(outcome: StepOutcome, place: TrialPlace): Promise<Evidence> {
   const { labParts, tasks } = place
   // A learner may have written a chore anew, so it can be at fault, too.
   const chores = tasks.filter(({ isChore, symbol }) => isChore && labParts.every((part) => part.symbol !== symbol))
@@ -207,21 +204,15 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
   }
 
   try {
-    const examined = await examineParts(outcome, otherParts, runTrial)
-    const findings = examined && { ...examined, printing }
-    if (!findings?.suspect) return findings
-    const { part, test } = findings.suspect
-    const ownState = ownStateOf(place, [part])
-    if (ownState.length === 0) return findings
+    const evidence = { ...(await examineParts(outcome, otherParts, runTrial)), printing }
+    const [part, ...others] = evidence.suspects
+    if (!part || others.length > 0 || !usesOwnState(place, part)) return evidence
     const sharing = labParts.filter((each) => each.file === part.file && each.written && usesOwnState(place, each))
-    const called = calledBy(test, sharing)
-    if (called.length <= 1) return { ...findings, ownState: nameState(ownState) }
-    // In a half-written step, the next move is the next part.
-    const shared = outcome.status === 'wrong' ? beginAmongShared(part, called, place) : { isUnclear: true }
-    return { ...findings, suspect: undefined, ...shared }
+    const called = calledBy(evidence.laterTest ?? outcome.shown!, sharing)
+    return { ...evidence, suspects: [part, ...partsWithout(called, [part])] }
   } catch (error) {
     if (!(error instanceof TrialFailed)) throw error
-    return { isUnclear: true, endlessTrial: isEndless(error.problem) ? error.problem : undefined }
+    return { suspects: [], endlessTrial: isEndless(error.problem) ? error.problem : undefined }
   }
 }
 
@@ -245,9 +236,10 @@ function notPassed(tests: readonly TestOutcome[], ran: readonly TestOutcome[], {
 }
 
 /** A written part has no `throw` that would mark its line. */
-function withLine(part: Part, code: LabCode): Part {
-  if (!isDeclared(code, part)) return part
+function withLine(blame: Blame, code: LabCode): Blame {
+  if (blame.kind === 'none' || !isDeclared(code, blame.part)) return blame
+  const { part } = blame
   const text = code.read(part.file)
   const declaration = parseOwnFile(part.file, text).declarations.find(({ symbol }) => symbol === part.symbol)!
-  return { ...part, line: text.slice(0, declaration.start).split('\n').length }
+  return { ...blame, part: { ...part, line: text.slice(0, declaration.start).split('\n').length } }
 }

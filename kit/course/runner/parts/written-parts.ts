@@ -26,11 +26,11 @@ export function partsOfStep(all: readonly LabPart[], lab: Lab, step: Step): Part
   return all.filter((part) => part.step === step.id).sort((a, b) => place(a) - place(b))
 }
 
-type Progress = Pick<Part, 'written' | 'line' | 'hasLeftoverThrow'>
+type Progress = Pick<Part, 'written' | 'line' | 'hasLeftoverThrow' | 'isFileMissing'>
 
 /** A part is written once the stub's `throw new NotImplemented('3.2', 'symbol', …)` is gone. */
 function progressOf(text: string | undefined, step: string, symbol: string): Progress {
-  if (text === undefined) return { written: false, line: 1 }
+  if (text === undefined) return { written: false, line: 1, isFileMissing: true }
   const call = findStubCalls(text).find((each) => each.step === step && each.symbol === symbol)
   if (!call) return { written: true }
   const line = text.slice(0, call.start).split('\n').length

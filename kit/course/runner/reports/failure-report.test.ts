@@ -5,7 +5,8 @@ import { refusal } from '#testing/refusal.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { createPaint } from '../../terminal/paint.ts'
 import { judgeStep, type Part, type TestFailure, type TestOutcome } from '../outcomes/outcome.ts'
-import { findingRows, rows } from './failure-report.ts'
+import { writtenParts } from '../parts/written-parts.ts'
+import { rows } from './failure-report.ts'
 import { type ReportOptions, silenceReport, stepReport } from './lab-report.ts'
 
 const step: Step = {
@@ -385,11 +386,12 @@ describe('the report for a learner', () => {
   })
 })
 
-it('explains why two parts that are marked as right are named as the fault', () => {
-  const candidates = ['begin', 'release'].map((symbol) => ({ symbol, task: '', file: '', written: true }))
-  const paint = createPaint(false)
-  expect(findingRows({ candidates }, paint)).toEqual([['Fault in', 'begin or release']])
-  expect(findingRows({ candidates, confirmed: candidates }, paint).join()).toContain('they fail together')
+it('calls a missing file missing, and points to no line in it', () => {
+  const parts = writtenParts([{ step: step.id, symbol: 'pop', task: '', file: 'src/queue.ts' }], () => undefined)
+  const outcome = judgeStep({ lab, step, tests: [] }, () => parts)
+  const report = stepReport(outcome, createPaint(false), 80).join('\n')
+  expect(report).toMatch(/a file is missing\s+Missing +src\/queue\.ts\n.*put it back/)
+  expect(report).not.toMatch(/not begun|queue\.ts:1/)
 })
 
 describe('a report with a figure', () => {
@@ -397,14 +399,17 @@ describe('a report with a figure', () => {
   const reportWith = (tests: string[]) => {
     const harm = { about: 'A node is full.', outcome: 'Two pods share it.', lanes: ['node'], moments: [], tests }
     const outcome = judgeStep({ lab, step, tests: [failing({})] }, () => parts)
-    const findings = { candidates: parts.slice(0, 2), confirmed: parts }
+    const blame = { kind: 'guess', part: parts[0]!, others: [parts[1]!], why: '' } as const
+    const findings = { blame, confirmed: parts }
     return stepReport({ ...outcome, ...findings, harm }, createPaint(false), 80).join('\n')
   }
 
   it('names the fault once, directly below the harm, and calls no blamed part right', () => {
     const report = reportWith(['assumed pod'])
-    expect(report).toMatch(/share it\.\n +Fault in +begin or release.*A node is full.*Scenario.*Right +✔ other\n/s)
-    expect(report.match(/Fault in/g)).toHaveLength(1)
+    expect(report).toMatch(
+      /share it\.\n +Begin with +begin.*Then check release.*A node is full.*Scenario.*Right +✔ other\n/s,
+    )
+    expect(report.match(/Fault in|Begin with/g)).toEqual(['Begin with'])
   })
 
   it('says so if the figure and the test may be about different faults', () => {

@@ -49,6 +49,6 @@ function jsonStep(outcome: StepOutcome): unknown {
     }),
     ...(otherFault && { otherFault }),
     ...(problem && { problem }),
-    ...(parts.length > 0 && { parts }),
+    ...(parts.length > 0 && { parts: parts.map(({ isFileMissing, ...part }) => part) }),
   }
 }

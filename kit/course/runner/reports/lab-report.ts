@@ -8,7 +8,7 @@ import type { Paint } from '../../terminal/paint.ts'
 import type { Figure } from '../demos/figure.ts'
 import { figureLines } from '../demos/figure-lines.ts'
 import { WITH_YOUR_CODE, warningAbout } from '../demos/harm.ts'
-import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
+import { lacksFile, mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
 import type { Row } from './difference.ts'
 import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows } from './failure-report.ts'
@@ -179,6 +179,7 @@ export function silenceReport(
 
 /** The text at the right end of a step's line. */
 export function summary(outcome: StepOutcome): string {
+  if (lacksFile(outcome)) return 'a file is missing'
   const passed = outcome.tests.filter((test) => test.state === 'passed').length
   const skipped = outcome.tests.filter((test) => test.state === 'skipped').length
   const tests = outcome.slowTestsWait ? 'quick tests' : 'tests'

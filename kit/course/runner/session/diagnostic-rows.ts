@@ -12,7 +12,7 @@ import type { Diagnostic } from '../../diagnostics/remark.ts'
 import { importsToWrite } from '../../diagnostics/wrong-imports.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import type { Paint } from '../../terminal/paint.ts'
-import type { StepOutcome, TestFailure } from '../outcomes/outcome.ts'
+import { partsWithout, type StepOutcome, type TestFailure } from '../outcomes/outcome.ts'
 import { readForTrial } from '../parts/solution-files.ts'
 import type { Row } from '../reports/difference.ts'
 
@@ -42,12 +42,14 @@ export function startDiagnosticSearch(root: string, lab: Lab, step: Step, signal
   const inStep = findDiagnostics(root, files, ended)
   return {
     async rows(outcome, paint) {
-      const thrownIn = (outcome.shown?.failure ?? outcome.problem)?.code?.file
+      const failure = outcome.shown?.failure ?? outcome.problem
+      const thrownIn = failure?.code?.file
       const elsewhere = thrownIn && !files.includes(thrownIn) ? await findDiagnostics(root, [thrownIn], ended) : []
       const own = await inStep
       if (!own || !elsewhere)
         return ended.aborted ? [] : [['Types', 'They could not be checked. Try npm run typecheck.']]
-      const diagnostics = [...elsewhere, ...own].filter((diagnostic) => !isInRightPart(root, diagnostic, outcome))
+      const found = [...elsewhere, ...own].filter((diagnostic) => !isInRightPart(root, diagnostic, outcome))
+      const diagnostics = [...explainingUndefined(found, failure), ...found.filter((each) => !each.undefinedValue)]
       const thrownFirst = diagnostics.toSorted((a, b) => Number(b.file === thrownIn) - Number(a.file === thrownIn))
       return thrownFirst.slice(0, MAX_DIAGNOSTICS).flatMap(({ text, file, line }): Row[] => [
         ['Note', `${paint.link(`${file}:${line}`)}\n${text}`],
@@ -56,6 +58,16 @@ export function startDiagnosticSearch(root: string, lab: Lab, step: Step, signal
     },
     end: () => stop.abort(),
   }
+}
+
+/** Right code has such errors, too. They count only after a TypeError, and only where its `undefined` can come from. */
+export function explainingUndefined(all: readonly Diagnostic[], failure: TestFailure | undefined): Diagnostic[] {
+  if (failure?.name !== 'TypeError' || !failure.message.includes('undefined')) return []
+  const { code } = failure
+  const inLine = all.filter(
+    ({ file, line, undefinedValue }) => undefinedValue && file === code?.file && line === code.line,
+  )
+  return inLine.length > 0 ? inLine : all.filter(({ undefinedValue }) => undefinedValue === 'passed on')
 }
 
 /** Undefined if the program has failed, or was ended. */
@@ -88,9 +100,10 @@ function lowerPriority({ pid }: ChildProcess): void {
 }
 
 /** Once the trials have found the fault, a mistake in a part that has its ✔ would only lead away from it. */
-function isInRightPart(root: string, { file, line }: Diagnostic, { suspect, confirmed = [] }: StepOutcome): boolean {
-  const right = confirmed.filter((part) => part.file === file && part.symbol !== suspect?.part.symbol)
-  if (!suspect || right.length === 0) return false
+function isInRightPart(root: string, { file, line }: Diagnostic, { blame, confirmed = [] }: StepOutcome): boolean {
+  if (blame?.kind !== 'certain') return false
+  const right = partsWithout(confirmed, [blame.part]).filter((part) => part.file === file)
+  if (right.length === 0) return false
   const text = readForTrial(root, file)
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length
   return parseOwnFile(file, text)

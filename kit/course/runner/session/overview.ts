@@ -12,7 +12,7 @@ import { prepareNotes } from '../../passes/note-file.ts'
 import { padEnd, pageWidth, spread } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
-import type { StepOutcome } from '../outcomes/outcome.ts'
+import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import { earned, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
@@ -150,7 +150,8 @@ function section({ heading, outcomes, core }: Group, paint: Paint, places: Lesso
     const place = outcome.status !== 'passed' && places.get(outcome.step.id)
     if (place) return outcomeLine({ ...outcome, status: 'begun' }, place, paint, width)
     const right = outcome.status === 'passed' ? points(outcome.step.points) : summary(outcome)
-    return outcomeLine(outcome, outcome.status === 'not begun' ? timeOf([outcome.step]) : right, paint, width)
+    const isUntouched = outcome.status === 'not begun' && !lacksFile(outcome)
+    return outcomeLine(outcome, isUntouched ? timeOf([outcome.step]) : right, paint, width)
   }
   const first = outcomes.filter(({ step }) => core?.includes(step) ?? true)
   const extensions = outcomes.filter((outcome) => !first.includes(outcome))

@@ -11,7 +11,7 @@ import { indent, printable } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { ProgressLine } from '../../terminal/progress-line.ts'
 import { writeLastRun } from '../hints/last-run.ts'
-import type { StepOutcome } from '../outcomes/outcome.ts'
+import { hasMistake, type StepOutcome } from '../outcomes/outcome.ts'
 import { runPartTrials } from '../parts/part-trials.ts'
 import { briefReport, heightOf, type Room } from '../reports/brief-report.ts'
 import type { Row } from '../reports/difference.ts'
@@ -91,10 +91,6 @@ function withImportsToWrite(root: string, outcome: StepOutcome): StepOutcome {
   const { shown, problem } = outcome
   const explained = shown && { ...shown, failure: withImports(root, shown.failure) }
   return { ...outcome, shown: explained, problem: withImports(root, problem) }
-}
-
-function hasMistake({ status, suspect, endlessTrial }: StepOutcome): boolean {
-  return status === 'wrong' || status === 'broken' || suspect !== undefined || endlessTrial !== undefined
 }
 
 /** Returns the function that prints more lines of the report. */

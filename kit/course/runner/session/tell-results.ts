@@ -9,7 +9,7 @@ import { indent, spread, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { demoReport } from '../demos/demo-report.ts'
 import { writeLastRun } from '../hints/last-run.ts'
-import type { StepOutcome } from '../outcomes/outcome.ts'
+import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
 import {
   firstTaskReport,
   harmLines,
@@ -78,7 +78,7 @@ export async function tellResults(shown: StepOutcome | undefined, session: Sessi
 async function tellOpenStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, wantsDemo, lessonPlace, watching, signal, paint, width, line, say } = session
   const { outcomes, openInCore, isLabUntouched, runner, diagnosticSearch } = results
-  const isUntouched = shown.status === 'not begun' && shown.tests.length === 0
+  const isUntouched = shown.status === 'not begun' && shown.tests.length === 0 && !lacksFile(shown)
   if (steps.length > 1 && !openInCore && isUntouched) {
     writeLastRun(root, shown, outcomes)
     say(coreEnding(session))
