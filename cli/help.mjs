@@ -42,6 +42,9 @@ const SUMMARIES = {
   },
 }
 
+/** Only these commands may use the packages in `devDependencies`. */
+export const FOR_MAINTAINERS = Object.keys(SUMMARIES['Work on the kit'])
+
 /**
  * @param {readonly string[]} present an edition for the classroom has fewer commands
  * @param {boolean} isPackage whether npm has installed the kit as a package

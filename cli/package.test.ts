@@ -6,6 +6,7 @@ import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { createImportGraph } from './edition/import-graph.ts'
 import { workshopFiles } from './edition/workshop-files.ts'
+import { FOR_MAINTAINERS } from './help.mjs'
 
 it('the package has all files that its files import, and no tests of the kit itself', () => {
   const packed = packedFiles(root)
@@ -18,6 +19,8 @@ it('the package has all files that its files import, and no tests of the kit its
   expect(missing.filter((path) => existsSync(join(root, path)))).toEqual([])
   expect(packed.filter((path) => /^(kit|checker|cli).*\.test\.ts$|^(authoring|tests)\//.test(path))).toEqual([])
   expect(packed).toContain('cli/bin.mjs')
+  // package.json cannot import this list.
+  expect(FOR_MAINTAINERS.filter((command) => packed.includes(`cli/${command}.ts`))).toEqual(['test'])
 })
 
 it('a workshop that is made from a clone neither has nor needs authoring/ and tests/', () => {

@@ -10,7 +10,7 @@ import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
-import { helpOf, listCommands } from './help.mjs'
+import { FOR_MAINTAINERS, helpOf, listCommands } from './help.mjs'
 import { installPackages } from './install-packages.mjs'
 import { keptFlags, withoutSeparator } from './kept-flags.mjs'
 import { isSupported, SUPPORTED } from './node-version.mjs'
@@ -64,8 +64,6 @@ const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'sol
 const COMPILED_SUBCOMMANDS = ['down', 'clean', 'status', 'kubeconfig', 'logs', 'kill', 'stop', 'start', 'open']
 /** They need labs to work on, which the installed package does not have. */
 const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
-/** Only these commands may use the packages in `devDependencies`. */
-const FOR_MAINTAINERS = ['test', 'bench', 'soak', 'compat', 'stubs', 'checkpoints', 'mutants', 'red', 'green']
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 

@@ -14,6 +14,7 @@ import { PACKED_PARTS } from '#course/runner/parts/solution-files.ts'
 import { generateStubTree, labNames, STUBS } from '#course/stubs/stub-tree.ts'
 import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
+import { FOR_MAINTAINERS } from '../help.mjs'
 import { guideFiles, withoutUnansweredQuestions } from './guide-files.ts'
 import { createImportGraph } from './import-graph.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
@@ -69,7 +70,7 @@ const KIT_FOLDERS = [
   'testing',
 ]
 /** `checker` and the like would need the solutions, the others test the kit itself. `start.mjs` says so. */
-const COMMANDS_LEFT_OUT = 'bench|checker|checkpoints|compat|edition|green|mutants|new|red|soak|solution|stubs|test'
+const COMMANDS_LEFT_OUT = ['checker', 'edition', 'new', 'solution', ...FOR_MAINTAINERS].join('|')
 const LEFT_OUT = [
   /\.test\.ts$|\.fixture\.|\/test-(attempts|incident)\.ts$/,
   new RegExp(`^cli/(${COMMANDS_LEFT_OUT})(\\.ts$|/)`),

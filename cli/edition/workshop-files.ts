@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateStubTree, labNames, STUBS } from '#course/stubs/stub-tree.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
+import { FOR_MAINTAINERS } from '../help.mjs'
 import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
 import { bookFiles } from './guide-files.ts'
 import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'
@@ -19,7 +20,7 @@ const ROOT_FILES = [
   'labs/tsconfig.json',
 ]
 /** These need `tests/` or `authoring/`. A packed kit lacks them anyway, but a linked clone has them. */
-const COMMANDS_LEFT_OUT = ['bench', 'checkpoints', 'compat', 'green', 'mutants', 'red', 'soak', 'stubs']
+const COMMANDS_LEFT_OUT = FOR_MAINTAINERS.filter((command) => command !== 'test')
 const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml']
 
 export function workshopFiles(root: string): EditionFiles {
