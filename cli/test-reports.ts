@@ -11,7 +11,11 @@ const PROGRESS_EVERY_MS = 30_000
 /** Other output of a test is shown only if its file fails. */
 const ALWAYS_SHOWN = /^RETRY\b/
 
-/** @param allFiles the number of test files, if several runs share this reporter */
+/**
+ * The longest files run first, so an early "9 of 628 files" would suggest hours. The total is shown only in the second half.
+ *
+ * @param allFiles the number of test files, if several runs share this reporter
+ */
 export function reportProgress(title: string, write: (text: string) => void, allFiles?: number): Reporter {
   const startMs = Date.now()
   let shownMs = Number.NEGATIVE_INFINITY
@@ -25,7 +29,9 @@ export function reportProgress(title: string, write: (text: string) => void, all
       ended++
       if (ended !== total && Date.now() - shownMs < PROGRESS_EVERY_MS) return
       shownMs = Date.now()
-      write(`${title}: ${ended} of ${total} files after ${Math.round((shownMs - startMs) / 1000)} s`)
+      const after = `after ${Math.round((shownMs - startMs) / 1000)} s`
+      if (ended >= total! / 2) write(`${title}: ${ended} of ${total} files ${after}`)
+      else write(`${title}: ${ended} ${ended === 1 ? 'file' : 'files'} ${after}. The longest files run first.`)
     },
   }
 }
