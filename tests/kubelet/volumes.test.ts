@@ -10,12 +10,15 @@ import { writeAtomically } from '#kubelet/given/volumes/atomic-files.ts'
 import type { VolumeSources } from '#kubelet/given/volumes/volume-files.ts'
 import { containerMounts, prepareVolumes, readOnlyVolumes } from '#kubelet/given/volumes/volumes.ts'
 
+let folder: string
 let root: string
 beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'volumes-'))
+  folder = await mkdtemp(join(tmpdir(), 'volumes-'))
+  // The record of a volume lies beside it, and must be removed, too.
+  root = await mkdtemp(join(folder, 'root-'))
 })
 afterEach(async () => {
-  await rm(root, { recursive: true, force: true })
+  await rm(folder, { recursive: true, force: true })
 })
 
 const file = (text: string, mode = 0o644) => ({ content: Buffer.from(text), mode })
