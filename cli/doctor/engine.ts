@@ -3,12 +3,10 @@ import { existsSync } from 'node:fs'
 import type Dockerode from 'dockerode'
 import { clusterDirectories } from '#cluster/data/cluster-directory.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
-import { defaultGateway, isEngineHere } from '#cluster/engine/engine-place.ts'
+import { isEngineHere } from '#cluster/engine/engine-place.ts'
 import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/engine/ensure-docker-engine.ts'
 import { accessToEngine, problemWithSocket, REFUSAL } from '#cluster/host/engine-socket.ts'
 import { baseImage, hasHostImage } from '#cluster/host/host-image.ts'
-import { NODE_IMAGE } from '#cluster/images/recipes.ts'
-import { containerReachesHost, firewallWarning } from '#cluster/network/host-access.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
 import { describeError } from '#kit/contracts/log.ts'
@@ -68,8 +66,6 @@ async function* examine(docker: Dockerode): AsyncGenerator<Finding> {
   yield engineMemory(info)
   if (await isEngineHere(docker)) {
     yield { what: 'Components', verdict: 'fine', found: 'will run on this machine' }
-    const gateway = await defaultGateway(docker)
-    if (gateway) yield await firewall(docker, gateway)
     // An ordinary user may not look into the engine's folder, but at the disk that it is on.
     if (existsSync(info.DockerRootDir)) yield disk("Docker's disk", info.DockerRootDir)
   } else {
@@ -105,27 +101,4 @@ async function hostContainer(docker: Dockerode): Promise<Finding> {
   const problem = await problemWithSocket(docker, await accessToEngine(docker))
   if (!problem) return { what, verdict: 'fine', found: 'may use the engine' }
   return { what, verdict: 'missing', found: 'may not use the engine', remedy: `${problem} ${REFUSAL}` }
-}
-
-async function firewall(docker: Dockerode, gateway: string): Promise<Finding> {
-  const what = 'Firewall'
-  const [image] = await docker.listImages({ filters: { reference: [NODE_IMAGE] } })
-  if (!image) return { what, verdict: 'limited', found: 'not tried yet', remedy: 'The first npm start tries it.' }
-  const container = await docker.createContainer({ Image: NODE_IMAGE, Entrypoint: ['sleep', '60'] })
-  try {
-    await container.start()
-    const reaches = await containerReachesHost(docker, container.id, gateway)
-    if (reaches) return { what, verdict: 'fine', found: 'containers can reach this machine' }
-    if (reaches === undefined) {
-      return {
-        what,
-        verdict: 'limited',
-        found: 'not tried',
-        remedy: 'The test needs "nc" in a node, which the package busybox-static has.',
-      }
-    }
-    return { what, verdict: 'limited', found: 'containers cannot reach this machine', remedy: firewallWarning() }
-  } finally {
-    await container.remove({ force: true })
-  }
 }

@@ -70,7 +70,7 @@ export async function port(number: number): Promise<Finding> {
 export function disk(what = 'Disk', directory = repositoryRoot): Finding {
   const { bavail, bsize } = statfsSync(directory)
   const freeMib = Math.floor((bavail * bsize) / MIB)
-  const finding = { what, found: `${freeMib} MiB free` }
+  const finding = { what, found: `${freeMib} MiB free on this machine` }
   if (freeMib >= NEEDED_DISK_MIB) return { ...finding, verdict: 'fine' }
   return {
     ...finding,

@@ -5,7 +5,7 @@ import { json } from 'node:stream/consumers'
 import Docker from 'dockerode'
 import { afterEach, expect, it } from 'vitest'
 import { connectDocker, type DockerEngine } from '#kubelet/given/docker/docker-engine.ts'
-import { logEntries } from '#kubelet/given/docker/docker-logs.ts'
+import { logEntries, ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { readUsage } from '#kubelet/given/docker/docker-usage.ts'
 
 const TIME = '2026-01-01T00:00:00.000000000Z'
@@ -116,5 +116,10 @@ it.each([
     response.end(JSON.stringify({ Id: 'c1', Components: [{ Name }], Config: { Hostname: 'web' } }))
   })
   await engine.createContainer('main', { HostConfig: { NetworkMode } })
-  expect(created).toEqual({ name: 'main', Hostname, HostConfig: { NetworkMode }, Healthcheck: { Test: ['NONE'] } })
+  expect(created).toEqual({
+    name: 'main',
+    Hostname,
+    HostConfig: { NetworkMode, LogConfig: ROTATED_LOG },
+    Healthcheck: { Test: ['NONE'] },
+  })
 })

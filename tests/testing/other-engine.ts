@@ -2,11 +2,12 @@
  * A second Docker engine, as Docker Desktop has it: its bridges are not on this machine, and it cannot see the kit's
  * folder. It has no network either. It needs root, and changes nothing outside its own namespaces and folder.
  */
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import Dockerode from 'dockerode'
 import { importImage } from '#cluster/images/ensure-images.ts'
 import { demandProgram, librariesOf } from '#cluster/images/host-program.ts'
@@ -26,12 +27,13 @@ const START = `
   mount -t tmpfs none "$1"
   mount --make-rshared /
   exec dockerd --host "unix://$0/docker.sock" --host unix:///run/docker.sock \
-    --data-root "$0/data" --exec-root /run/engine --pidfile "$0/pid"`
+    --data-root "$0/data" --exec-root /run/engine --pidfile "$0/pid" $2`
 const START_TIMEOUT_MS = 60_000
 
-export async function startOtherEngine() {
+/** @param flags more flags for dockerd, separated by spaces */
+export async function startOtherEngine(flags = '') {
   const home = mkdtempSync(join(tmpdir(), 'engine-'))
-  const args = ['--net', '--mount', 'sh', '-ec', START, home, repositoryRoot]
+  const args = ['--net', '--mount', 'sh', '-ec', START, home, repositoryRoot, flags]
   const engine = spawn('unshare', args, { stdio: 'ignore', cwd: home })
   const ended = once(engine, 'exit')
   const docker = new Dockerode({ socketPath: join(home, 'docker.sock') })
@@ -44,6 +46,12 @@ export async function startOtherEngine() {
     /** Changes the rules in the engine's own network namespace, which stands for a virtual machine. */
     iptables(words: string): void {
       execFileSync('nsenter', ['--net', '--target', String(engine.pid), 'iptables', '--wait', ...words.split(' ')])
+    },
+    /** Runs a line of shell in that network namespace, and resolves with its output. */
+    async shell(line: string, environment: NodeJS.ProcessEnv = {}): Promise<string> {
+      const words = ['--net', '--target', String(engine.pid), 'sh', '-ec', line]
+      const options = { cwd: repositoryRoot, env: { ...process.env, ...environment } }
+      return (await promisify(execFile)('nsenter', words, options)).stdout
     },
     async stop(): Promise<void> {
       engine.kill()

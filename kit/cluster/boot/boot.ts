@@ -37,6 +37,7 @@ import { type BootOptions, checkOptions } from './boot-options.ts'
 import { chooseLayout } from './choose-layout.ts'
 import { type HostContainer, startHostContainer } from './host-container.ts'
 import { prepareImages, startNodeContainers } from './node-containers.ts'
+import { correctPodRanges } from './pod-ranges.ts'
 import { publishDns } from './publish-dns.ts'
 import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
@@ -200,7 +201,9 @@ async function waitForComponents(
   const { options, directory, steps } = boot
   if (!(await waitForNodes(boot, layout, startedMs))) return false
   if (isAllSmall(options.small)) return waitForServiceRules(boot, nodeContainers)
-  await publishDns(loadKubeconfig(directory.kubeconfig), layout).catch((error: unknown) =>
+  const connection = loadKubeconfig(directory.kubeconfig)
+  await correctPodRanges(boot, connection, layout)
+  await publishDns(connection, layout).catch((error: unknown) =>
     boot.warn(`Pods have no DNS: the Service kube-dns could not be written. ${describeError(error)}`),
   )
   await waitForControllers(boot, layout)

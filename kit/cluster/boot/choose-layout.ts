@@ -6,6 +6,7 @@ import { foundersOf, membersInFolder } from '../data/stored-members.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { membersInVolume } from '../host/volume-data.ts'
 import { clusterCidrV6 } from '../network/dual-stack.ts'
+import { rangesOfThisMachine } from '../network/host-routes.ts'
 import { type ClusterLayout, decideLayout } from '../network/layout.ts'
 import { hostContainerIpOf, nodeIpOf, podCidrOf } from '../network/network.ts'
 import { claimClusterNetwork } from '../network/ownership.ts'
@@ -37,7 +38,9 @@ export async function chooseLayout(
     apiServerPort: options.apiServerPort,
     async claimNetwork(lastTime) {
       if (!withDocker) return { ...PRETENDED_NETWORK, dockerName: options.name }
-      const network = await claimClusterNetwork(docker, directory, lastTime, secondRange)
+      // If the bridge is not on this machine, it cannot collide with this machine's networks.
+      const avoid = inContainer ? [] : await rangesOfThisMachine()
+      const network = await claimClusterNetwork(docker, directory, { lastTime, avoid, subnetV6: secondRange })
       return inContainer ? { ...network, gateway: hostContainerIpOf(network) } : network
     },
     nodeAddresses: (network, ordinal) => ({

@@ -4,7 +4,6 @@ import { ignoredLimitsWarning } from '../images/engine-limits.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { findProgram } from '../images/host-program.ts'
 import { nodeNetworkV6 } from '../network/dual-stack.ts'
-import { containerReachesHost, firewallWarning } from '../network/host-access.ts'
 import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
 import { demandNftables } from '../network/node-nftables.ts'
@@ -31,12 +30,9 @@ export async function startNodeContainers(
   inContainer: boolean,
 ): Promise<readonly string[]> {
   const { docker, options, warn } = boot
-  const { gateway, subnet } = layout.network
   await removeOldPods(docker, layout.dockerName!)
   const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
-  if (node && !inContainer && (await containerReachesHost(docker, node, gateway)) === false)
-    warn(firewallWarning(subnet))
   if (node && options.proxyMode === 'nftables') await demandNftables(docker, node, options.ipFamily === 'dual')
   const ignoredLimits = ignoredLimitsWarning(await docker.info())
   if (ignoredLimits) warn(ignoredLimits)

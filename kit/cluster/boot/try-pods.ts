@@ -1,5 +1,6 @@
 /** Runs the check of pods on the first node, in the place where the kubelets run, and records its result. */
 import { once } from 'node:events'
+import { nameFlag } from '../data/cluster-directory.ts'
 import { type PodCheck, recordPodCheck } from '../data/last-start.ts'
 import { withinLimit } from '../images/time-limit.ts'
 import type { ClusterLayout } from '../network/layout.ts'
@@ -22,13 +23,17 @@ export async function tryPods(
   const place: TestPodPlace = {
     dockerName: layout.dockerName!,
     subnet: layout.network.subnet,
+    gateway: layout.network.gateway,
+    inContainer: host !== undefined,
     nodeContainer: nodeContainerName(layout.dockerName!, node.name),
     nodeIp: node.ip,
     podCidr: node.podCidr,
     kubeletFolder: directory.kubeletFolder(node.name),
   }
   const { signal } = steps
-  const check = await (host ? checkInHost(host, place, signal).catch(notChecked) : checkPods(docker, place, { signal }))
+  const found = await (host ? checkInHost(host, place, signal).catch(notChecked) : checkPods(docker, place, { signal }))
+  const again = `To check again, type "npm run cluster -- down${nameFlag(directory.name)}", and start the cluster once more.`
+  const check = found.result === 'failed' ? { ...found, message: `${found.message}\n${again}` } : found
   if (!steps.stopped) recordPodCheck(directory, check)
   return check
 }

@@ -47,7 +47,7 @@ export async function isRootless(docker: Dockerode): Promise<boolean> {
 }
 
 /** The engine's address on its default network. */
-export async function defaultGateway(docker: Dockerode): Promise<string | undefined> {
+async function defaultGateway(docker: Dockerode): Promise<string | undefined> {
   const network = (await docker.listNetworks()).find(({ Name }) => Name === 'bridge')
   const { Subnet: subnet = '', Gateway: gateway = firstAddressOf(subnet) } = network?.IPAM?.Config?.[0] ?? {}
   return gateway

@@ -7,6 +7,7 @@ import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { ContainerConfigError } from '#kubelet/given/containers/config-error.ts'
 import { mountOfFolder } from '#kubelet/given/docker/docker-isolation.ts'
+import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { type EngineFiles, localFiles } from '#kubelet/given/volumes/node-files.ts'
 import { PAUSE_IMAGE } from '../images/recipes.ts'
 import { runInContainer } from '../images/run-in-container.ts'
@@ -63,7 +64,7 @@ export function engineFiles(docker: Dockerode, clusterName: string, sharedFolder
         Image: PAUSE_IMAGE,
         Entrypoint: ['sleep', String(HOLD_SECONDS)],
         Labels: label,
-        HostConfig: { ...ONLY_FILES, Binds, Mounts, AutoRemove: true },
+        HostConfig: { ...ONLY_FILES, Binds, Mounts, AutoRemove: true, LogConfig: ROTATED_LOG },
       })
       // It fails if the container has removed itself.
       const unmount = () => holder.remove({ force: true, v: true }).catch(() => {})

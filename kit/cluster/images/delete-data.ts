@@ -7,6 +7,7 @@
 import { realpath, rm } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { NODE_IMAGE } from './recipes.ts'
 import { withinLimit } from './time-limit.ts'
 
@@ -33,6 +34,7 @@ async function deleteInContainer(folder: string): Promise<void> {
     Entrypoint: ['rm', '-rf', `${PARENT}/${basename(folder)}`],
     HostConfig: {
       AutoRemove: true,
+      LogConfig: ROTATED_LOG,
       NetworkMode: 'none',
       Mounts: [{ Type: 'bind', Source: await realpath(dirname(folder)), Target: PARENT }],
     },

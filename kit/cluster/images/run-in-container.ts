@@ -1,5 +1,6 @@
 /** Runs one command in a fresh container, waits for its end, and removes it: for checks and tests of images. */
 import type Dockerode from 'dockerode'
+import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { withinLimit } from './time-limit.ts'
 
 export interface ContainerCommand {
@@ -26,7 +27,12 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
     Entrypoint: [...options.command],
     Labels: { ...options.label },
     Tty: true,
-    HostConfig: { ...options.limits, ...options.access, CapAdd: [...(options.capabilities ?? [])] },
+    HostConfig: {
+      ...options.limits,
+      ...options.access,
+      CapAdd: [...(options.capabilities ?? [])],
+      LogConfig: ROTATED_LOG,
+    },
   })
   try {
     await container.start()

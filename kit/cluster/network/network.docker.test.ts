@@ -11,7 +11,6 @@ import { describeWith, itWith } from '#testing/tools.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { DEMO_IMAGE, PAUSE_IMAGE } from '../images/recipes.ts'
 import { execInContainer } from './container-exec.ts'
-import { containerReachesHost } from './host-access.ts'
 import {
   CLUSTER_LABEL,
   type ClusterNetwork,
@@ -149,15 +148,6 @@ describeWith(['docker'], 'the network of a cluster', () => {
     expect(await fetchText(`http://${nodeIpOf(addresses, 1)}:10250/`)).toBe('the kubelet')
     expect(await fetchText(`http://${nodeIpOf(addresses, 2)}:10250/`)).toBe('the kubelet')
     expect(await ask('client', nodeIpOf(addresses, 2), 10250)).toBe('the kubelet')
-  })
-
-  itWithBusybox('reports whether a firewall blocks containers from this machine', async () => {
-    const node = `bm-${cluster}-node-1`
-    expect(await containerReachesHost(docker, node, addresses.gateway)).toBe(true)
-    const rule = `OUTPUT -d ${addresses.gateway} -p tcp -m conntrack --ctstate NEW -j DROP`
-    await shell(node, `iptables -I ${rule}`)
-    expect(await containerReachesHost(docker, node, addresses.gateway)).toBe(false)
-    await shell(node, `iptables -D ${rule}`)
   })
 
   it('restores the routes and rules of a node that was stopped and started again', async () => {

@@ -8,12 +8,12 @@
  *   10.244.255.0/24 other containers, after `docker network connect`. `node-init.sh` knows this range, too
  *
  * Needs only the Docker socket: routes and rules live in the node containers, never in the host's firewall.
- * A second cluster gets the next free /16, so that clusters run side by side.
+ * A second cluster gets the next free /16, so that clusters run side by side. So does a cluster whose usual range
+ * belongs to the machine's own network, or to a VPN.
  */
-import { networkInterfaces } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
-import { parseCidr } from '#kit/api/ip-address.ts'
+import { overlaps, rangesOfThisMachine, type UsedRange } from './host-routes.ts'
 
 /** Carried by every container and network of a cluster; its value is the name that the Docker engine knows the cluster by. */
 export const CLUSTER_LABEL = 'brain-and-muscle.cluster'
@@ -49,16 +49,36 @@ export function podCidrOf({ gateway }: ClusterNetwork, ordinal: number): string 
   return `${a}.${b}.${ordinal}.0/24`
 }
 
+/** In the order of preference. */
+const SUBNETS: readonly string[] = [
+  ...Array.from({ length: 11 }, (_, i) => `10.${244 + i}.0.0/16`),
+  // Downwards, because Docker numbers its own networks upwards from 172.17.
+  ...Array.from({ length: 16 }, (_, i) => `172.${31 - i}.0.0/16`),
+  // A VPN may take all private ranges. These are not used on the internet either (RFC 2544 and RFC 6598).
+  '198.18.0.0/16',
+  ...Array.from({ length: 4 }, (_, i) => `100.${124 + i}.0.0/16`),
+]
+
+export interface NetworkOptions {
+  /** The network of the last start, whose addresses are used again if they are free. */
+  readonly lastTime?: ClusterNetwork | undefined
+  /** The ranges to avoid besides those of the engine's networks. The default is all that this machine uses. */
+  readonly avoid?: readonly UsedRange[]
+  /** The folder that owns the network. It is absent in tests, whose names are their own. */
+  readonly folder?: string
+  /** Returns the IPv6 addresses of the network with this subnet. Without it, the network has none. */
+  readonly subnetV6?: ((subnet: string) => string) | undefined
+}
+
 /**
- * The addresses that the cluster has, if its network exists already, otherwise those of last time or the first /16 from
- * 10.244.0.0, whichever neither a Docker network nor an interface of this machine uses.
+ * The addresses that the cluster has, if its network exists already. Otherwise, the first range that is free.
  *
  * @param refused ranges that the engine has just refused
  */
 export async function chooseSubnet(
   docker: Dockerode,
   clusterName?: string,
-  lastTime?: ClusterNetwork,
+  { lastTime, avoid }: NetworkOptions = {},
   refused: ReadonlySet<string> = new Set(),
 ): Promise<ClusterNetwork> {
   const networks = await docker.listNetworks()
@@ -66,18 +86,33 @@ export async function chooseSubnet(
   const ownSubnet = own?.IPAM?.Config?.[0]?.Subnet
   if (ownSubnet) return addressesOf(ownSubnet)
 
-  const used = networks.flatMap(({ IPAM }) => (IPAM?.Config ?? []).flatMap(({ Subnet }) => Subnet ?? []))
-  for (const addresses of Object.values(networkInterfaces())) {
-    for (const { family, cidr } of addresses ?? []) if (family === 'IPv4' && cidr) used.push(cidr)
-  }
-  const candidates = Array.from({ length: 11 }, (_, i) => `10.${244 + i}.0.0/16`)
-  if (lastTime) candidates.unshift(lastTime.subnet)
-  const free = candidates.find((subnet) => !refused.has(subnet) && !used.some((other) => overlaps(subnet, other)))
-  if (free) return addressesOf(free)
-  throw new Error(
-    'No address range is free for a cluster: 10.244.0.0/16 to 10.254.0.0/16 are all in use. ' +
-      'Stop a cluster that you do not need, or remove unused networks with "docker network prune".',
+  const ofEngine = networks.flatMap(({ Name, IPAM }) =>
+    (IPAM?.Config ?? []).map(({ Subnet: cidr = '' }) => ({ cidr, usedBy: `the Docker network ${Name}` })),
   )
+  const used = [
+    ...ofEngine,
+    ...(avoid ?? (await rangesOfThisMachine())),
+    ...[...refused].map((cidr) => ({ cidr, usedBy: "a network of the engine's machine" })),
+  ]
+  const candidates = lastTime ? [lastTime.subnet, ...SUBNETS] : SUBNETS
+  const obstacleTo = (subnet: string) => used.find(({ cidr }) => overlaps(subnet, cidr))
+  const free = candidates.find((subnet) => !obstacleTo(subnet))
+  if (free) return addressesOf(free)
+  const obstacles = new Set(candidates.map((subnet) => obstacleTo(subnet)!))
+  const lines = [
+    'No address range is free for a cluster. Each range that the kit can use overlaps with one of these:',
+    ...[...obstacles].map(({ cidr, usedBy }) => `    ${cidr}, used by ${usedBy}`),
+    'Disconnect one of these networks or VPNs, stop a cluster that you do not need, or remove unused Docker networks ' +
+      'with "docker network prune". A cluster with simulated pods needs no range: npm start -- --runtime fake',
+  ]
+  throw new Error(lines.join('\n'))
+}
+
+/** Whether the range of an existing network is also used by something else than the network's own bridge. */
+export function hasCollision(subnet: string, used: readonly UsedRange[]): boolean {
+  const { gateway } = addressesOf(subnet)
+  const bridge = used.find(({ cidr }) => cidr.split('/')[0] === gateway)?.usedBy
+  return used.some(({ cidr, usedBy }) => usedBy !== bridge && overlaps(subnet, cidr))
 }
 
 /** The engine has a network of this name, and it belongs to another folder. */
@@ -93,26 +128,21 @@ const USUAL_MTU = 1500
 /**
  * Chooses a subnet and creates the network `bm-<cluster>` in one go, unless it is there. Two clusters that start at the same moment
  * get different subnets.
- *
- * @param folder whose network it is; absent in tests, whose names are their own
- * @param subnetV6 the IPv6 addresses of the network with this subnet; absent: it has none
  */
 export async function claimNetwork(
   docker: Dockerode,
   clusterName: string,
-  lastTime?: ClusterNetwork,
-  folder?: string,
-  subnetV6?: (subnet: string) => string,
+  options: NetworkOptions = {},
 ): Promise<ClusterNetwork> {
   const refused = new Set<string>()
   for (let attempt = 1; ; attempt++) {
-    const addresses = await chooseSubnet(docker, clusterName, lastTime, refused)
+    const addresses = await chooseSubnet(docker, clusterName, options, refused)
     try {
-      await ensureNetwork(docker, clusterName, addresses, folder, subnetV6?.(addresses.subnet))
+      await ensureNetwork(docker, clusterName, addresses, options.folder, options.subnetV6?.(addresses.subnet))
       return addresses
     } catch (error) {
       // Another start was faster. The engine may refuse the range for a moment before it lists the network that has it.
-      if (attempt === CLAIM_ATTEMPTS || !/overlap/i.test((error as Error).message)) throw error
+      if (attempt === CLAIM_ATTEMPTS || !/overlap|already used/i.test((error as Error).message)) throw error
       if (refused.has(addresses.subnet)) refused.clear()
       else refused.add(addresses.subnet)
       await sleep(CLAIM_PAUSE_MS * (0.5 + Math.random()))
@@ -164,11 +194,4 @@ function loweredMtu(networks: readonly Dockerode.NetworkInspectInfo[]): Record<s
 function addressesOf(subnet: string): ClusterNetwork {
   const [a, b] = subnet.split('.')
   return { subnet, gateway: `${a}.${b}.0.1` }
-}
-
-function overlaps(cidr: string, other: string): boolean {
-  const one = parseCidr(cidr)
-  const two = parseCidr(other)
-  if (!one || !two || one.family !== two.family) return false
-  return one.first <= two.last && two.first <= one.last
 }

@@ -8,6 +8,7 @@
 import { createHash } from 'node:crypto'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
+import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { NODE_IMAGE } from '../images/recipes.ts'
 import { execInContainer } from './container-exec.ts'
 import { SERVICE_CIDR_V6 } from './dual-stack.ts'
@@ -92,6 +93,7 @@ function containerBody(options: NodeContainerOptions): Dockerode.ContainerCreate
     HostConfig: {
       NetworkMode: network,
       ...(kubeletFolder && { Binds: [`${kubeletFolder}:${kubeletFolder}`] }),
+      LogConfig: ROTATED_LOG,
       CapAdd: ['NET_ADMIN', 'NET_RAW'],
       // SELinux would keep the kernel from loading the modules that iptables rules need.
       SecurityOpt: ['label=disable'],

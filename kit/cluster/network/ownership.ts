@@ -13,7 +13,16 @@ import type Dockerode from 'dockerode'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
 import { lastStartOf } from '../data/last-start.ts'
 import { isGone, isSameFolder } from '../data/other-folders.ts'
-import { CLUSTER_LABEL, type ClusterNetwork, claimNetwork, FOLDER_LABEL, NetworkTaken, networkName } from './network.ts'
+import {
+  CLUSTER_LABEL,
+  type ClusterNetwork,
+  claimNetwork,
+  FOLDER_LABEL,
+  hasCollision,
+  type NetworkOptions,
+  NetworkTaken,
+  networkName,
+} from './network.ts'
 import { removeCluster } from './remove-cluster.ts'
 
 /** A network, and the name that the Docker engine knows the cluster by. */
@@ -35,14 +44,17 @@ type Place = Pick<ClusterDirectory, 'name' | 'root' | 'layoutFile'>
 export async function claimClusterNetwork(
   docker: Dockerode,
   place: Place,
-  lastTime?: ClusterNetwork,
-  subnetV6?: (subnet: string) => string,
+  options: NetworkOptions,
 ): Promise<ClaimedNetwork> {
+  // A network outlives a restart of the laptop, which may be on another Wi-Fi by now.
+  const [own] = await docker.listNetworks({ filters: { label: [`${FOLDER_LABEL}=${place.root}`] } })
+  const subnet = own && subnetOf(own)
+  if (subnet && hasCollision(subnet, options.avoid ?? [])) await removeClusterOf(docker, place)
   for (let attempt = 1; ; attempt++) {
     const [left] = await dockerNamesOf(docker, place)
     const dockerName = left ?? ((await ownerOf(docker, place.name)) === undefined ? place.name : secondName(place))
     try {
-      return { dockerName, ...(await claimNetwork(docker, dockerName, lastTime, place.root, subnetV6)) }
+      return { dockerName, ...(await claimNetwork(docker, dockerName, { ...options, folder: place.root })) }
     } catch (error) {
       // Another folder took the name since we looked.
       if (!(error instanceof NetworkTaken) || attempt === CLAIM_ATTEMPTS) throw error

@@ -68,7 +68,8 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
   [
     /ENOSPC|no space left|NOSPACE|database space exceeded/i,
     (who) => `${who} cannot write: the disk is full, or was full a moment ago.`,
-    'Free space on the disk of this folder ("docker system df" shows the size of images), then start again.',
+    'Free space on the disk of this folder, or on that of the Docker engine, which has its own in products such as ' +
+      'Docker Desktop ("docker system df" shows what fills it). Then start again.',
   ],
   [
     /EADDRINUSE[^\n]*?:(\d+)/,

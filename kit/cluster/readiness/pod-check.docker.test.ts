@@ -24,8 +24,10 @@ import { checkPods } from './pod-check.ts'
 import type { TestPodPlace } from './test-pod.ts'
 
 const NAME = 'check'
-const WITHIN_MS = 180_000
-const missing = [...missingTools(['busybox']), ...(mayStartEngine ? [] : ['root on a Linux with dockerd'])]
+/** No container starts with this driver, so each must bring its own. */
+const BROKEN_LOG_DRIVER = '--log-driver syslog --log-opt syslog-address=tcp://127.0.0.1:1'
+const CHECK = '"$NODE" --import ./kit/loading/register.mjs kit/cluster/programs/host-chores.ts check-pods "$PLACE"'
+const missing = [...missingTools(['busybox', 'nft']), ...(mayStartEngine ? [] : ['root on a Linux with dockerd'])]
 
 const failedWith = (message: RegExp) => ({ result: 'failed', message: expect.stringMatching(message) })
 
@@ -34,14 +36,22 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
   let place: TestPodPlace
 
   beforeAll(async () => {
-    engine = await startOtherEngine()
+    engine = await startOtherEngine(BROKEN_LOG_DRIVER)
     await ensureImages(engine.docker)
     const network = await claimNetwork(engine.docker, NAME)
     const { subnet, gateway } = network
     const node = { nodeIp: nodeIpOf(network, 1), podCidr: podCidrOf(network, 1) }
     const options = { ...node, clusterName: NAME, nodeName: 'node-1', clusterCidr: subnet, gateway }
     const nodeContainer = await ensureNodeContainer(engine.docker, { ...options, kubeletPort: 10_250, peers: [] })
-    place = { ...node, dockerName: NAME, subnet, nodeContainer, kubeletFolder: mkdtempSync(join(tmpdir(), 'kubelet-')) }
+    place = {
+      ...node,
+      dockerName: NAME,
+      subnet,
+      gateway,
+      inContainer: false,
+      nodeContainer,
+      kubeletFolder: mkdtempSync(join(tmpdir(), 'kubelet-')),
+    }
   })
   afterEach(async () => {
     const names = async () => (await engine.docker.listContainers({ all: true })).map(({ Names }) => Names[0])
@@ -64,11 +74,25 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
     return stdout
   }
 
-  async function check(habits: Habits = {}, timeoutMs = WITHIN_MS): Promise<PodCheck> {
+  async function proxyWith(habits: Habits): Promise<string> {
     const proxy = await startDesktopProxy(engine.socket, habits)
     // After `afterEach`, which waits for the clean-up.
     onTestFinished(() => proxy.stop())
-    return checkPods(new Dockerode({ socketPath: proxy.socket }), place, { timeoutMs })
+    return proxy.socket
+  }
+
+  /** The check runs on the engine's machine, as the components would. */
+  async function check(habits: Habits = {}, command = CHECK, where = place): Promise<PodCheck> {
+    const DOCKER_HOST = `unix://${await proxyWith(habits)}`
+    return JSON.parse(
+      await engine.shell(command, { DOCKER_HOST, NODE: process.execPath, PLACE: JSON.stringify(where) }),
+    )
+  }
+
+  /** The rest of each command in the advice that begins with these words. */
+  function advised(result: PodCheck, beginning: string): string[] {
+    const lines = result.result === 'failed' ? result.message.split('\n') : []
+    return lines.flatMap((line) => line.split(`    sudo ${beginning} `).slice(1))
   }
 
   function addRule(rule: string): void {
@@ -92,13 +116,45 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
       expect(await check({ rewritesBinds: true })).toEqual(failedWith(/does not see the files.*CLUSTER_ENGINE_SOCKET/s))
     })
 
-    it('finds a firewall between containers, and its advice helps', async ({ skip }) => {
+    it('finds firewalls in iptables and nftables, and its advice opens both', async ({ skip }) => {
       if (!filtersBridges()) skip('needs the kernel module br_netfilter')
-      addRule('FORWARD -j DROP')
+      for (const chain of ['DOCKER-USER', 'INPUT', 'OUTPUT']) addRule(`${chain} -j DROP`)
+      await engine.shell(
+        "nft 'add table inet wall; add chain inet wall pass { type filter hook forward priority 0; policy drop; }'",
+      )
+      onTestFinished(async () => void (await engine.shell('nft delete table inet wall')))
       const result = await check()
-      expect(result).toEqual(failedWith(/do not reach other containers/))
-      for (const [, rule] of JSON.stringify(result).matchAll(/sudo iptables -I (.+?ACCEPT)/g)) addRule(rule!)
+      expect(result).toEqual(failedWith(/do not reach other containers.*incoming TCP.*does not know the cause/s))
+
+      for (const rule of advised(result, 'iptables -I')) addRule(rule)
+      for (const rule of advised(result, 'nft'))
+        await engine.shell(`nft ${rule.replace('FAMILY TABLE CHAIN', 'inet wall pass')}`)
+      // A new start makes a new network, and the engine then reorders its rules.
+      await (await engine.docker.createNetwork({ Name: 'next' })).remove()
       expect(await check()).toEqual({ result: 'passed' })
+    })
+
+    it('tries each direction and protocol on the way to the components', async () => {
+      addRule('INPUT -p udp -j DROP')
+      addRule('OUTPUT -p tcp --syn -j REJECT')
+      expect(await check()).toEqual(failedWith(/are lost \(incoming UDP, outgoing TCP\)/))
+    })
+
+    it("finds a VPN whose default route comes before the cluster's route, and its advice helps", async () => {
+      await engine.shell('busybox ip link add vpn0 type bridge; busybox ip link set vpn0 up')
+      onTestFinished(async () => void (await engine.shell('busybox ip link delete vpn0')))
+      await engine.shell('busybox ip route add default dev vpn0 table 52; busybox ip rule add priority 5270 lookup 52')
+      const result = await check()
+      expect(result).toEqual(failedWith(/to the interface vpn0/))
+      for (const words of advised(result, 'ip')) await engine.shell(`busybox ip ${words}`)
+      expect(await check()).toEqual({ result: 'passed' })
+    })
+
+    it('finds a full disk where the data lies', async () => {
+      const data = place.kubeletFolder
+      const onSmallDisk = `unshare --mount sh -ec 'mount -t tmpfs -o size=200k none ${data}; ${CHECK}'`
+      const result = await check({}, onSmallDisk, { ...place, kubeletFolder: join(data, 'kubelet'), inContainer: true })
+      expect(result).toEqual(failedWith(/disk of the Docker engine has room for only 200 KiB/))
     })
 
     it('finds a rule that takes the address of the API server, and names only that address', async ({ skip }) => {
@@ -111,7 +167,8 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
     it('gives no verdict if the engine is too slow', async () => {
       let answerAgain = () => {}
       const delay = new Promise<void>((resolve) => (answerAgain = resolve))
-      const result = await check({ delay }, 100)
+      const docker = new Dockerode({ socketPath: await proxyWith({ delay }) })
+      const result = await checkPods(docker, place, { timeoutMs: 100 })
       answerAgain()
       expect(result).toEqual({ result: 'not checked', message: expect.stringContaining('The machine may be busy') })
     })

@@ -3,28 +3,38 @@
  * paths or drops packets, and a learner would then blame their own code.
  *
  * The *test pod* is a single container that is named, labelled and connected like a sandbox. It must be found in the
- * engine's list, it must see a file in its kubelet's folder, and its packets must arrive at its node. The check runs
- * where the kubelets run, so it talks to the engine in the same way.
+ * engine's list, it must see a file in its kubelet's folder, and its packets must arrive at its node. It must also
+ * reach the components' address, and be reached from there. The check runs where the kubelets run, so it has their
+ * engine, routes and disk.
  *
  * Guarantees: no component takes part, so a learner's code cannot change the result. A slow machine cannot make the
- * check fail, because packets count as lost only when the test pod has ended after sending all of them.
+ * check fail, because packets count as lost after a number of attempts by both sides, and not after a time.
  */
 import { randomUUID } from 'node:crypto'
-import { mkdir, rm, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { chmod, mkdir, rm, statfs, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { connectDocker, type DockerEngine, DockerError } from '#kubelet/given/docker/docker-engine.ts'
 import type { PodCheck } from '../data/last-start.ts'
 import { withinLimit } from '../images/time-limit.ts'
+import { diversionOf } from '../network/host-routes.ts'
+import { type GatewayProbe, openGatewayProbe } from './gateway-probe.ts'
 import { countPackets, type PacketCounters } from './packet-counters.ts'
 import { podProblems } from './pod-problems.ts'
-import { NO_FILE_EXIT_CODE, planTestPod, type TestPod, type TestPodPlace } from './test-pod.ts'
+import { NO_FILE_EXIT_CODE, planTestPod, type TestPod, type TestPodPlace, testPodIp } from './test-pod.ts'
 
 export const POD_CHECK_TIMEOUT_MS = 60_000
 const LOOK_EVERY_MS = 250
 const KILLED_EXIT_CODES = [137, 143]
+/** These take at least four seconds. A new link may lose its first ARP requests, which come once a second. */
+const MIN_ROUNDS = 40
+/** The check must have seen this often that the test pod has gone on, so that each side has had time to answer. */
+const MIN_TURNS = 5
+/** With less, etcd and the first pods soon fill the disk. */
+const MIN_FREE_BYTES = 16 * 2 ** 20
+const MIN_FREE_FILES = 500
 
 /** Never rejects. After the time limit or the signal, the test pod is removed as soon as the engine answers again. */
 export async function checkPods(
@@ -36,7 +46,12 @@ export async function checkPods(
   signal?.addEventListener('abort', () => over.abort(), { once: true })
   try {
     const advice = 'The machine may be busy.'
-    const message = await withinLimit(tryPod(docker, place, over.signal), timeoutMs, 'The check did not end', advice)
+    const message = await withinLimit(
+      findProblem(docker, place, over.signal),
+      timeoutMs,
+      'The check did not end',
+      advice,
+    )
     return message === undefined ? { result: 'passed' } : { result: 'failed', message }
   } catch (error) {
     return notChecked(error)
@@ -53,17 +68,54 @@ export function notChecked(error: unknown): PodCheck {
   return { result: 'not checked', message: lines.join('\n') }
 }
 
+async function findProblem(docker: Dockerode, place: TestPodPlace, signal: AbortSignal): Promise<string | undefined> {
+  // The routes come before the test pod, so that no packet of the check goes into a VPN.
+  const problems = await Promise.all([checkDisks(docker, place), checkRoutes(place)])
+  signal.throwIfAborted()
+  return problems.filter(Boolean).join('\n') || tryPod(docker, place, signal)
+}
+
+async function checkDisks(
+  docker: Dockerode,
+  { kubeletFolder, inContainer }: TestPodPlace,
+): Promise<string | undefined> {
+  const data = dirname(kubeletFolder)
+  // A container's own files are on the engine's disk, and so is the volume with the data.
+  const ofEngine: string = inContainer ? '/' : (await docker.info()).DockerRootDir
+  for (const folder of [data, ofEngine]) {
+    const shortage = await shortageIn(folder)
+    if (shortage) return podProblems.diskFull(shortage, inContainer ? undefined : folder)
+  }
+  return undefined
+}
+
+/** What is left on the folder's disk, if that is too little. A file system without a limit reports a total of 0. */
+async function shortageIn(folder: string): Promise<string | undefined> {
+  const disk = await statfs(folder).catch(() => undefined)
+  if (!disk) return undefined
+  const freeBytes = disk.bavail * disk.bsize
+  if (disk.blocks > 0 && freeBytes < MIN_FREE_BYTES) return `${Math.floor(freeBytes / 1024)} KiB`
+  return disk.files > 0 && disk.ffree < MIN_FREE_FILES ? `${disk.ffree} more files` : undefined
+}
+
+async function checkRoutes({ nodeIp, gateway, subnet }: TestPodPlace): Promise<string | undefined> {
+  const target = await diversionOf(nodeIp, gateway)
+  return target && podProblems.diverted(subnet, target)
+}
+
 /** Resolves with the problem, if there is one. */
 async function tryPod(docker: Dockerode, place: TestPodPlace, signal: AbortSignal): Promise<string | undefined> {
   const engine = connectDocker(docker)
   const folder = join(place.kubeletFolder, 'test-pod')
   // An engine on another machine may have a folder with the same path, but not a file with this name.
   const file = randomUUID()
-  const pod = planTestPod(place, folder, file)
+  const probe = await openGatewayProbe(place.gateway, testPodIp(place))
+  const pod = planTestPod(place, folder, file, probe.ports)
   const counters = countPackets(docker, place.nodeContainer, pod)
   try {
     await mkdir(place.kubeletFolder, { recursive: true, mode: 0o700 })
     await mkdir(folder, { recursive: true })
+    await chmod(folder, 0o755)
     await writeFile(join(folder, file), '')
     // A start that crashed may have left its test pod.
     await Promise.all([counters.begin(), engine.removeContainer(pod.name)])
@@ -72,8 +124,9 @@ async function tryPod(docker: Dockerode, place: TestPodPlace, signal: AbortSigna
     if (refusal) return podProblems.refused(refusal)
     const isListed = (await engine.listContainers(pod.body.Labels!)).length > 0
     if (!isListed) return (await engine.inspectContainer(pod.name)) ? podProblems.hidden() : podProblems.stopped()
-    return await watchPod(engine, pod, counters, place, signal)
+    return await watchPod(engine, pod, counters, probe, place, signal)
   } finally {
+    probe.close()
     await Promise.allSettled([engine.removeContainer(pod.name), counters.end()])
     await rm(folder, { recursive: true, force: true })
   }
@@ -96,21 +149,29 @@ async function watchPod(
   engine: DockerEngine,
   pod: TestPod,
   counters: PacketCounters,
-  { subnet }: TestPodPlace,
+  probe: GatewayProbe,
+  place: TestPodPlace,
   signal: AbortSignal,
 ): Promise<string | undefined> {
+  let rounds = 0
+  let turns = 0
   for (;;) {
+    probe.callPod()
     await sleep(LOOK_EVERY_MS, undefined, { signal })
-    // In this order, the counters of a pod that has ended are final.
+    const atNode = await counters.missing()
+    const atGateway = probe.missing()
+    if (atNode.length === 0 && atGateway.length === 0) return undefined
     const state = (await engine.inspectContainer(pod.name))?.State
-    const missing = await counters.missing()
-    if (missing.length === 0) return undefined
-    if (state?.Running) continue
     if (!state || KILLED_EXIT_CODES.includes(state.ExitCode)) return podProblems.stopped()
     if (state.ExitCode === NO_FILE_EXIT_CODE) return podProblems.noFile()
-    if (state.ExitCode !== 0) return podProblems.crashed(state.ExitCode, await outputOf(engine, pod, signal))
-    const reachesContainers = missing.every(({ isService }) => isService)
-    return reachesContainers ? podProblems.servicesTaken(missing) : podProblems.packetsDropped(subnet)
+    const output = await outputOf(engine, pod, signal)
+    if (!state.Running) return podProblems.crashed(state.ExitCode, output)
+    if (rounds >= MIN_ROUNDS && turns >= MIN_TURNS) return podProblems.packetsLost(atNode, atGateway, place)
+    const latestRound = Number(output.split('\n').at(-1))
+    if (latestRound > rounds) {
+      rounds = latestRound
+      turns++
+    }
   }
 }
 

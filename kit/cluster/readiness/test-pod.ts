@@ -3,16 +3,20 @@ import { randomInt } from 'node:crypto'
 import { criLabels } from '#kit/contracts/cri.ts'
 import type { ContainerCreateBody } from '#kubelet/given/docker/docker-engine.ts'
 import { DOCKERSHIM_TYPE_LABEL } from '#kubelet/given/docker/docker-labels.ts'
-import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
 import { CLUSTER_DNS_IP, KUBERNETES_SERVICE_IP } from '../network/cluster-services.ts'
 import { CLUSTER_LABEL, networkName } from '../network/network.ts'
+import { ANSWERED, type GatewayProbe, TEST_POD_PORT } from './gateway-probe.ts'
 
 /** The cluster, and the node on which the test pod runs. */
 export interface TestPodPlace {
   readonly dockerName: string
   /** The addresses of all nodes and pods: "10.244.0.0/16". */
   readonly subnet: string
+  /** The address at which the components listen. */
+  readonly gateway: string
+  /** Whether the components, and so this check, run in a container. */
+  readonly inContainer: boolean
   readonly nodeContainer: string
   readonly nodeIp: string
   readonly podCidr: string
@@ -31,49 +35,58 @@ export interface TestPod {
   readonly name: string
   readonly body: ContainerCreateBody
   readonly destinations: readonly Destination[]
-  /** All its packets come from this port. It is above those that Linux chooses, so the packets of real pods differ. */
+  /** All its packets for the destinations come from this port. It is above those that Linux chooses, so the packets of real pods differ. */
   readonly sourcePort: number
 }
 
 export const NO_FILE_EXIT_CODE = 3
 
-/** The routes of `pause.sh`: all packets go through the node. */
+/** The routes of `pause.sh`: all packets go through the node, except those for the components. */
 const START = `
   set -e
   [ -e "/pod/$1" ] || exit ${NO_FILE_EXIT_CODE}
   ip route replace "$NODE_IP" dev eth0
+  ip route replace "$GATEWAY" dev eth0
   ip route replace default via "$NODE_IP"
   ip route del "$2"
   exec node --eval "$3" "$4"`
 
 /**
- * It sends for at least four seconds, because a new link may lose its first ARP requests, which come once a second.
- * Nobody answers, and errors do not matter: the node counts what arrives.
+ * It sends ten rounds of packets a second, and prints the number of each round. Errors do not matter, because the
+ * receivers count what arrives. If nobody removes it, it ends after five minutes.
  */
 const SEND = `
-  const { destinations, sourcePort } = JSON.parse(process.argv[1])
+  const { destinations, sourcePort, gateway, ports } = JSON.parse(process.argv[1])
   const ignore = () => {}
   const udp = dgram.createSocket('udp4').on('error', ignore).bind(sourcePort)
-  let connections = []
+  udp.on('message', () => udp.send('${ANSWERED}', ports.udp, gateway, ignore))
+  const connections = []
   let rounds = 0
   function send() {
-    if (++rounds > 40) process.exit()
+    if (++rounds > 3000) process.exit()
     for (const connection of connections.splice(0)) connection.destroy()
     for (const { protocol, ip, port } of destinations) {
       if (protocol === 'udp') udp.send('test', port, ip, ignore)
       else connections.push(net.connect({ host: ip, port, localPort: sourcePort }).on('error', ignore))
     }
+    udp.send('test', ports.udp, gateway, ignore)
+    connections.push(net.connect(ports.tcp, gateway).on('error', ignore))
+    console.log(rounds)
     setTimeout(send, 100)
   }
-  send()`
+  net.createServer((socket) => socket.on('error', ignore)).listen(${TEST_POD_PORT}, '0.0.0.0', send)`
+
+/** A kubelet gives the first and the last address of its range to no pod. */
+export function testPodIp({ podCidr }: TestPodPlace): string {
+  return podCidr.replace('.0/24', '.255')
+}
 
 /** @param folder is mounted in the container, which looks for `file` in it */
-export function planTestPod(place: TestPodPlace, folder: string, file: string): TestPod {
-  const { dockerName, subnet, nodeIp, podCidr } = place
+export function planTestPod(place: TestPodPlace, folder: string, file: string, ports: GatewayProbe['ports']): TestPod {
+  const { dockerName, subnet, gateway, nodeIp, podCidr } = place
   const network = networkName(dockerName)
-  // A kubelet gives the first and the last address of its range to no pod.
   const otherPodIp = podCidr.split('/')[0]!
-  const ip = otherPodIp.replace(/\d+$/, '255')
+  const ip = testPodIp(place)
   const destinations: Destination[] = [
     { protocol: 'tcp', ip: nodeIp, port: 80, isService: false },
     { protocol: 'tcp', ip: otherPodIp, port: 80, isService: false },
@@ -85,8 +98,17 @@ export function planTestPod(place: TestPodPlace, folder: string, file: string): 
   const sourcePort = randomInt(61_000, 65_536)
   const body: ContainerCreateBody = {
     Image: DEMO_IMAGE,
-    Entrypoint: ['sh', '-c', START, 'sh', file, subnet, SEND, JSON.stringify({ destinations, sourcePort })],
-    Env: [`NODE_IP=${nodeIp}`],
+    Entrypoint: [
+      'sh',
+      '-c',
+      START,
+      'sh',
+      file,
+      subnet,
+      SEND,
+      JSON.stringify({ destinations, sourcePort, gateway, ports }),
+    ],
+    Env: [`NODE_IP=${nodeIp}`, `GATEWAY=${gateway}`],
     Labels: {
       [CLUSTER_LABEL]: dockerName,
       // No node has this name. A kubelet would stop a sandbox on its node that belongs to no pod.
@@ -103,7 +125,6 @@ export function planTestPod(place: TestPodPlace, folder: string, file: string): 
       IpcMode: 'shareable',
       CapAdd: ['NET_ADMIN'],
       Binds: [`${folder}:/pod:ro`],
-      LogConfig: ROTATED_LOG,
       // No router forwards such a packet. So it cannot leave the machine, even if a foreign rule changes its destination.
       Sysctls: { 'net.ipv4.ip_default_ttl': '1' },
     },

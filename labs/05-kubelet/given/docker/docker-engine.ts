@@ -12,7 +12,7 @@ import { writeTo } from '#kit/streams/remote-command.ts'
 import { attachTo, createDockerClient, isPodman } from './docker-client.ts'
 import { hasOldLabels, labelsForEngine, labelsFromEngine } from './docker-labels.ts'
 import { type ImageStore, isContainerdStore, isLocalImage, withDigest } from './docker-local-images.ts'
-import { logEntries, openLog } from './docker-logs.ts'
+import { logEntries, openLog, ROTATED_LOG } from './docker-logs.ts'
 import { type PullOptions, pullWithCredentials } from './docker-pull.ts'
 import { asStdout, demultiplex, lines, withoutStartFailure } from './docker-streams.ts'
 
@@ -145,9 +145,11 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       talksToPodman ??= await call(() => isPodman(docker))
       const options = talksToPodman ? await withSharedHostname(docker, body) : body
       const Labels = body.Labels && labelsForEngine(body.Labels)
+      // The engine's default log driver may keep no logs, or need a server that is out of reach.
+      const HostConfig = { LogConfig: ROTATED_LOG, ...body.HostConfig }
       // Kubernetes has probes instead, and never runs the HEALTHCHECK of an image.
       const create = () =>
-        call(() => docker.createContainer({ ...options, name, Labels, Healthcheck: { Test: ['NONE'] } }))
+        call(() => docker.createContainer({ ...options, name, Labels, HostConfig, Healthcheck: { Test: ['NONE'] } }))
       const container = await create().catch(async (error: unknown) => {
         const isTaken = error instanceof DockerError && error.statusCode === 409
         if (isTaken && (await removeIfOld(docker, name))) return create()
