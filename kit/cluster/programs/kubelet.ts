@@ -31,6 +31,8 @@ const NODE_KUBELET_PORT = 10250
 
 export const start: StartProgram = async (argv) => {
   const flags = readFlags(argv)
+  // Pods of any user read the files that the kubelet makes. Its root directory keeps this machine's other users out.
+  process.umask(0o022)
   const log = createLog(`kubelet ${flags.hostnameOverride}`)
   const client = createApiClient(connectionOf(flags.kubeconfig), 'kubelet')
   const port = Number(flags.port)

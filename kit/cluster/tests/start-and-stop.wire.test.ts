@@ -6,15 +6,16 @@
  */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { Node } from '#kit/api/objects.ts'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { volumeDir } from '#kubelet/given/volumes/volumes.ts'
 import { until } from '#testing/eventually.ts'
 import { hasTool } from '#testing/tools.ts'
 import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
@@ -45,6 +46,14 @@ afterAll(() => {
 
 const stateFile = () => clusterDirectory('default', folder.path).stateFile
 const state = () => readJsonFile<ClusterState>(stateFile())!
+
+async function startAndConnect() {
+  const start = folder.run(['up', '--detach', ...SMALL])
+  expect(await start.exitCode, start.output()).toBe(0)
+  const client = createApiClient(loadKubeconfig(clusterDirectory('default', folder.path).kubeconfig))
+  onTestFinished(() => client.close())
+  return client
+}
 
 /** Command lines that name the folder: its components, and nothing else. */
 function components(): string[] {
@@ -158,6 +167,36 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(await start.exitCode, start.output()).toBe(0)
     expect(start.output()).toMatch(/kube-scheduler keeps exiting.*\n +Node refuses an option\./)
     expect(start.output()).not.toContain('Ready')
+  })
+
+  it('gives a node from another network its true podCIDR, and keeps its labels and taints', async () => {
+    const client = await startAndConnect()
+    await folder.run(['cluster', 'stop', 'kubelet-node-1']).exitCode
+    const metadata = { name: 'node-1', labels: { disk: 'ssd' } }
+    const taint = { key: 'team', effect: 'PreferNoSchedule' }
+    await client.delete(resources.nodes, { name: 'node-1' })
+    await client.create<Node>(resources.nodes, { metadata, spec: { podCIDR: '172.31.1.0/24', taints: [taint] } })
+    await folder.run(['cluster', 'down']).exitCode
+
+    const node = await (await startAndConnect()).get<Node>(resources.nodes, { name: 'node-1' })
+    expect(node).toMatchObject({ metadata, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'] } })
+    expect(node.spec?.taints).toContainEqual(taint)
+  })
+
+  it("lets pods of any user read their volumes, whatever the user's umask is", async () => {
+    const umask = process.umask(0o077)
+    const client = await startAndConnect().finally(() => process.umask(umask))
+    const items = [{ path: 'deep/name', fieldRef: { fieldPath: 'metadata.name' } }]
+    const { metadata } = await client.create<Pod>(resources.pods, {
+      metadata: { name: 'reader', namespace: 'default' },
+      spec: {
+        containers: [{ name: 'main', image: 'demo:1', volumeMounts: [{ name: 'facts', mountPath: '/facts' }] }],
+        volumes: [{ name: 'facts', downwardAPI: { items } }],
+      },
+    })
+    const volume = volumeDir(clusterDirectory('default', folder.path).kubeletFolder('node-1'), metadata.uid, 'facts')
+    await expect.poll(() => existsSync(join(volume, 'deep'))).toBe(true)
+    expect(statSync(join(volume, 'deep')).mode & 0o777).toBe(0o755)
   })
 
   it('is removed after Ctrl-C during a start in the background', async () => {

@@ -3,7 +3,7 @@
  *
  * Source: kubernetes `pkg/kubelet/kubelet_pods.go` (makeHostsMount, managedHostsFileContent), `pkg/kubelet/network/dns/dns.go`.
  */
-import { mkdir, writeFile } from 'node:fs/promises'
+import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount } from '#kit/contracts/cri.ts'
@@ -49,6 +49,8 @@ export async function prepareNetworkFiles(pod: Stored<Pod>, directory: string, f
     if (content === undefined) return []
     const hostPath = join(directory, `etc-${name}`)
     await writeFile(hostPath, content)
+    // A file that exists keeps its mode, which may come from a strict umask.
+    await chmod(hostPath, 0o644)
     return [{ hostPath, containerPath: `/etc/${name}`, readonly: false }]
   })
   return (await Promise.all(mounts)).flat()
