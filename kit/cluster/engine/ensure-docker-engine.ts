@@ -13,6 +13,7 @@ import { createEngineClient } from './engine-client.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
 import { followLegacyFirewall } from './iptables-backend.ts'
 import { delegateControllers } from './nested-cgroups.ts'
+import { removeStalePidFiles } from './stale-pid-files.ts'
 
 const LOG_FILE = '/var/log/dockerd.log'
 /** The engine; certificates, without which it pulls no image; iptables, which it and the nodes use; a shell for the images. */
@@ -37,6 +38,7 @@ export async function ensureDockerEngine(report: (message: string) => void = () 
   const backend = (await followLegacyFirewall()) ? ', after switching iptables to its legacy backend' : ''
   report(`Starting the Docker engine${backend} (its log: ${LOG_FILE})`)
   delegateControllers()
+  await removeStalePidFiles()
   startEngine()
   await untilItAnswers(docker)
   return docker
