@@ -43,6 +43,7 @@ const ROOT_FILES = [
   'tsconfig.browser.json',
   'vitest.config.ts',
   '.npmrc',
+  'pnpm-workspace.yaml',
   '.editorconfig',
   'LICENSE',
   '.devcontainer/devcontainer.json',

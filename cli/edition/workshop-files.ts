@@ -14,6 +14,7 @@ const ROOT_FILES = [
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
+  'pnpm-workspace.yaml',
   'tsconfig.json',
   'tsconfig.browser.json',
   'vitest.config.ts',

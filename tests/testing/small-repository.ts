@@ -27,6 +27,7 @@ const COPIED = [
   'tsconfig.json',
   'labs/tsconfig.json',
   'tsconfig.browser.json',
+  'pnpm-workspace.yaml',
 ]
 
 const ADD = `/** Sums. */
