@@ -100,7 +100,10 @@ async function bootHere(flags: UpFlags): Promise<number> {
   let findings: Omit<StartupResult, 'tookMs'> = { limits: [], faults: [] }
   try {
     // Ctrl-C does not wait for a boot that is under way.
-    const result = await Promise.race([bootWithProgress(cluster, flags), interruption.exitCode.then(() => undefined)])
+    const result = await Promise.race([
+      bootWithProgress(cluster, flags, starter.show),
+      interruption.exitCode.then(() => undefined),
+    ])
     if (result?.ready) findings = findingsOf(result)
     else if (result) failure = failureOf(cluster.directory, result)
   } catch (error) {

@@ -50,7 +50,11 @@ export async function runDetached(
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, interrupt)
   const report = await new Promise<DetachedReport | undefined>((resolve) => {
-    child.once('message', (message) => resolve(message as DetachedReport))
+    child.on('message', (message) => {
+      if (typeof message !== 'string') resolve(message as DetachedReport)
+      // A terminal shows this line already, because its moving line follows the log.
+      else if (!process.stdout.isTTY) console.log(message)
+    })
     child.once('exit', () => resolve(undefined))
     child.once('error', () => resolve(undefined))
   })
@@ -73,15 +77,18 @@ async function ended(child: ChildProcess): Promise<void> {
 
 /** In the process that runs the cluster: tells the one that started it how it went. */
 export interface Starter {
+  /** Passes on a line of progress. */
+  show(line: string): void
   tell(report: DetachedReport): void
 }
 
 export function starterOf(interruption: Interruption): Starter {
-  if (!process.send) return { tell() {} }
+  if (!process.send) return { show() {}, tell() {} }
   const stop = (): void => interruption.request('SIGTERM')
   process.once('message', stop)
   process.once('disconnect', stop)
   return {
+    show: (line) => void process.send?.(line, undefined, undefined, () => {}),
     tell(report) {
       process.off('disconnect', stop)
       process.send?.(report, undefined, undefined, () => {})

@@ -12,8 +12,16 @@ import type { UpFlags } from '../cluster-options.ts'
 const LAST_PHASES: readonly BootPhase[] = ['components', 'nodes']
 const MARKS = { passed: paint.good('✔'), failed: paint.bad('✖'), 'not checked': paint.open('○') }
 
-/** Resolves or rejects as the boot does, after the list has shown its end. */
-export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promise<BootResult> {
+/**
+ * Resolves or rejects as the boot does, after the list has shown its end.
+ *
+ * @param onSlowWork gets each new line about a download or an installation
+ */
+export async function bootWithProgress(
+  cluster: Cluster,
+  flags: UpFlags,
+  onSlowWork: (line: string) => void = () => {},
+): Promise<BootResult> {
   const titles: Record<BootPhase, string> = {
     runtime:
       flags.runtime === 'fake'
@@ -32,12 +40,13 @@ export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promis
     progress.clear()
     console.log(`${MARKS[result]} ${titles[phase]}${detail}`)
   }
-  const show = (phase: BootPhase, detail?: string) => {
+  const show = (phase: BootPhase, detail?: string, isSlow = false) => {
     if (phase !== current && !LAST_PHASES.includes(current)) endPhase(current, 'passed')
     current = phase
     const text = detail ? `${titles[phase]}: ${detail}` : titles[phase]
     if (process.stdout.isTTY) progress.show(text)
     else if (text !== shown) console.log(`❯ ${text}`)
+    if (isSlow && text !== shown) onSlowWork(`❯ ${text}`)
     shown = text
   }
   const result = await cluster.start(show).catch((error: unknown) => {

@@ -8,8 +8,12 @@ import type { StoppableSteps } from './stoppable-steps.ts'
 
 /** `host` comes only where the components run in a container, and `pods` only with real containers. */
 export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes' | 'pods'
-/** Called when a phase begins, and with a detail whenever there is news within it. */
-export type ReportProgress = (phase: BootPhase, detail?: string) => void
+/**
+ * Called when a phase begins, and with a detail whenever there is news within it.
+ *
+ * @param isSlow whether the detail is about a download or an installation, which may take minutes
+ */
+export type ReportProgress = (phase: BootPhase, detail?: string, isSlow?: boolean) => void
 
 /** What all steps of one boot use. Their results are not here: `runBoot` passes them on. */
 export interface Boot {

@@ -127,7 +127,8 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   const withDocker = options.runtime === 'docker'
 
   report('runtime')
-  if (withDocker) await ensureDockerEngine((line) => report('runtime', line))
+  const reportSlowWork = (detail: string) => report('runtime', detail, true)
+  if (withDocker) await ensureDockerEngine(reportSlowWork)
   const inContainer = withDocker && !(await steps.run(() => isEngineHere(docker)))
   await checkOptions(options, inContainer)
   if (withDocker && !inContainer) await steps.run(() => refuseSecondCopy(docker, directory))
@@ -139,7 +140,7 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   if (inContainer) {
     await steps.run(() => claimData(boot))
     // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
-    await ensureHostImage(docker, (detail) => report('runtime', detail))
+    await ensureHostImage(docker, reportSlowWork)
   }
   const programs = options.inProcess
     ? undefined

@@ -67,6 +67,7 @@ describe('an engine with the habits of a desktop product', skipWithout(process.e
   it("runs the README's commands with real containers, and leaves nothing", async () => {
     const output = await npmRun('up', '--mine', '4', ...FLAGS)
     expect(output).toMatch(/Ready in .*components run in the container/s)
+    expect(output).toMatch(/Starting in the background.*Only the first start does this/s)
     expect(output).not.toMatch(/✖|Not checked/)
 
     await cluster.kubectl('apply', '-f', 'kit/examples/shop/shop.yaml')
