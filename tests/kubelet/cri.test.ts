@@ -1,13 +1,15 @@
 /** The kubelet's client of the Container Runtime Interface: its requests, and how it reads answers and log files. */
-import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { appendFile, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { ContainerConfig, LogRequest } from '#kit/contracts/cri.ts'
 import { GrpcError } from '#kit/http2/grpc-status.ts'
+import { containerConfig, sandboxConfig } from '#kubelet/given/containers/container-config.ts'
 import { cgroupParent } from '#kubelet/given/cri/cri-cgroups.ts'
 import type { CriClient } from '#kubelet/given/cri/cri-client.ts'
-import { containerMessage } from '#kubelet/given/cri/cri-config.ts'
+import { containerMessage, sandboxMessage } from '#kubelet/given/cri/cri-config.ts'
 import { readLogFile, rotateLogFile } from '#kubelet/given/cri/cri-logs.ts'
 import { createCriRuntime } from '#kubelet/given/cri/cri-runtime.ts'
 
@@ -53,6 +55,17 @@ describe('log files', () => {
     expect(await textsOf({ follow: false, tailLines: 0 })).toEqual([])
     expect(await textsOf({ follow: false, tailLines: 9 })).toHaveLength(3)
     expect(await textsOf({ follow: false, sinceMs: Date.parse('2026-01-01T00:00:02Z') })).toEqual(['stderr: \n'])
+  })
+
+  it('are followed without leaving listeners on the file', async () => {
+    await writeFile(path, line(1, 'stdout', 'F', 'one'))
+    const file = await open(path)
+    const listen = vi.spyOn(Object.getPrototypeOf(file), 'on')
+    onTestFinished(() => listen.mockRestore())
+    await file.close()
+    let looks = 0
+    expect(await textsOf({ follow: true }, async () => ++looks < 2)).toEqual(['stdout: one\n'])
+    expect(listen).not.toHaveBeenCalled()
   })
 
   it('are followed until the container has ended, also from the middle of a line', async () => {
@@ -145,6 +158,28 @@ it('a container gets its user, capabilities, filter and processes', () => {
   })
 })
 
+const podWith = (spec: object) => ({ metadata: { name: 'web', uid: 'u' }, spec }) as Stored<Pod>
+
+it.each([
+  [{}, 'CONTAINER'],
+  [{ shareProcessNamespace: true }, 'POD'],
+  [{ hostPID: true }, 'NODE'],
+])('the sandbox of a pod with %j has the PID mode %s', (spec, pid) => {
+  const message = sandboxMessage(sandboxConfig(podWith(spec), 0, ''), '/logs', '')
+  expect(message).toHaveProperty('linux.securityContext.namespaceOptions.pid', pid)
+})
+
+it.each([
+  ['', { runAsUser: { value: 0 } }],
+  ['1000:1000', { runAsUser: { value: 1000 } }],
+  ['app', { runAsUsername: 'app' }],
+])('runAsGroup alone applies to the user "%s" of the image', (imageUser, user) => {
+  const pod = podWith({ securityContext: { runAsGroup: 3000 } })
+  const config = containerConfig(pod, { name: 'main' }, { environment: {}, mounts: [], attempt: 0, imageUser })
+  const securityContext = { ...user, runAsGroup: { value: 3000 } }
+  expect(containerMessage(config, false)).toMatchObject({ linux: { securityContext } })
+})
+
 it('the limits of a running container are known where the runtime tells them', async () => {
   const status = { id: 'c1', labels: {}, annotations: {}, createdAt: 2e6, startedAt: 0, finishedAt: 0, resources: null }
   const linux = { cpuShares: 102, cpuQuota: 20_000, cpuPeriod: 100_000, memoryLimitInBytes: 0 }
@@ -161,7 +196,10 @@ it('an image is pulled with the credentials for its registry', async () => {
   const auth = { serverAddress: 'registry.example', username: 'me', password: 'secret' }
   await runtime.pullImage('registry.example/web:1', [{ ...auth, serverAddress: 'other.example' }, auth])
   await runtime.pullImage('web:1', [auth])
-  expect(asked).toEqual([{ image: { image: 'registry.example/web:1' }, auth }, { image: { image: 'web:1' } }])
+  expect(asked).toEqual([
+    { image: { image: 'registry.example/web:1' }, auth: { ...auth, serverAddress: '' } },
+    { image: { image: 'web:1' } },
+  ])
 })
 
 it('sandboxes are in a slice of systemd if the runtime says that it wants one', async () => {

@@ -54,6 +54,8 @@ export interface PodSandboxConfig {
   readonly memoryVolumes?: readonly MemoryVolume[] | undefined
   /** Whether a container of the pod is privileged. */
   readonly privileged?: boolean | undefined
+  /** Whose processes the pod's containers see. Absent if each sees only its own. */
+  readonly processes?: 'pod' | 'node' | undefined
 }
 
 export interface MemoryVolume {
@@ -113,7 +115,7 @@ export interface ContainerConfig {
   readonly stdin: boolean
   readonly stdinOnce: boolean
   readonly tty: boolean
-  /** "1000" or "1000:2000"; absent keeps the image's user. */
+  /** "1000", "1000:2000" or "app:2000"; absent keeps the image's user. */
   readonly user?: string | undefined
   readonly privileged?: boolean | undefined
   readonly readonlyRootfs?: boolean | undefined

@@ -37,7 +37,14 @@ export function sandboxConfig(pod: Stored<Pod>, attempt: number, ip: string | un
     annotations,
     sysctls: sysctls && Object.fromEntries(sysctls.map((one) => [one.name, one.value])),
     privileged: containers.some(({ securityContext }) => securityContext?.privileged),
+    processes: sharedProcesses(pod),
   }
+}
+
+/** Whose processes all containers of the pod see. Undefined if each sees only its own. */
+export function sharedProcesses({ spec }: Pod): PodSandboxConfig['processes'] {
+  if (spec?.hostPID) return 'node'
+  return spec?.shareProcessNamespace ? 'pod' : undefined
 }
 
 /** A host name has at most 63 characters. */
@@ -50,12 +57,14 @@ export interface ContainerSurroundings {
   readonly mounts: readonly Mount[]
   /** The restart count. */
   readonly attempt: number
+  /** "1000", "1000:1000" or "app". Empty or absent means root. */
+  readonly imageUser?: string | undefined
 }
 
 export function containerConfig(
   pod: Stored<Pod>,
   container: Container,
-  { environment, mounts, attempt }: ContainerSurroundings,
+  { environment, mounts, attempt, imageUser }: ContainerSurroundings,
 ): ContainerConfig {
   const expandAll = (words: readonly string[] | undefined) => words?.map((word) => expand(word, environment))
   const security = { ...pod.spec?.securityContext, ...container.securityContext }
@@ -80,7 +89,7 @@ export function containerConfig(
     stdinOnce: container.stdinOnce ?? false,
     tty: container.tty ?? false,
     endsByItself: (isInit || isOfJob) && container.restartPolicy !== 'Always',
-    user: userOf(security.runAsUser, security.runAsGroup),
+    user: userOf(security.runAsUser, security.runAsGroup, imageUser),
     privileged: container.securityContext?.privileged,
     readonlyRootfs: container.securityContext?.readOnlyRootFilesystem,
     capabilities: capabilities && { add: capabilities.add ?? [], drop: capabilities.drop ?? [] },
@@ -108,7 +117,9 @@ function podLabels({ metadata }: Stored<Pod>): Record<string, string> {
   }
 }
 
-function userOf(user: number | undefined, group: number | undefined): string | undefined {
-  if (user === undefined) return undefined
-  return group === undefined ? String(user) : `${user}:${group}`
+/** A group without a user applies to the image's user. Source: `security_context.go` (determineEffectiveSecurityContext). */
+function userOf(user: number | undefined, group: number | undefined, imageUser = ''): string | undefined {
+  if (group === undefined) return user?.toString()
+  const userOfImage = imageUser.split(':')[0] || '0'
+  return `${user ?? userOfImage}:${group}`
 }

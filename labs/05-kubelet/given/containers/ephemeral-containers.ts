@@ -13,6 +13,7 @@ import type { PodActions } from '#kubelet/pod-actions.ts'
 import { type ContainerStatusInput, containerStatus } from '#kubelet/status/container-statuses.ts'
 import { latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { ContainerConfigError } from './config-error.ts'
+import { sharedProcesses } from './container-config.ts'
 
 /** Adds the ephemeral containers that were never started. They come first, and do not wait for init containers. */
 export function withEphemeralContainers(actions: PodActions, pod: Pod, status: RuntimePodStatus): PodActions {
@@ -32,8 +33,8 @@ export function processesSeenBy(
   pod: Pod,
   status: RuntimePodStatus,
 ): ContainerConfig['processes'] {
-  if (pod.spec?.hostPID) return 'node'
-  if (pod.spec?.shareProcessNamespace) return 'pod'
+  const shared = sharedProcesses(pod)
+  if (shared) return shared
   const target = pod.spec?.ephemeralContainers?.find(({ name }) => name === container.name)?.targetContainerName
   if (!target) return undefined
   const running = latestContainer(status, target)

@@ -10,12 +10,17 @@ import type { AuthConfig } from '#kit/contracts/cri.ts'
 import { credentialsIn, type DockerConfig } from '../docker/docker-config.ts'
 import type { VolumeSources } from '../volumes/volume-files.ts'
 
+/** @param warn gets a message if Secrets are missing */
 export async function pullCredentials(
   { metadata, spec }: Stored<Pod>,
   secret: VolumeSources['secret'],
+  warn: (message: string) => void = () => {},
 ): Promise<AuthConfig[]> {
   const names = (spec?.imagePullSecrets ?? []).flatMap(({ name }) => name || [])
   const secrets = await Promise.all(names.map((name) => secret(metadata.namespace!, name).catch(() => undefined)))
+  const missing = names.filter((_, at) => !secrets[at]).join(', ')
+  if (missing)
+    warn(`Unable to retrieve some image pull secrets (${missing}); attempting to pull the image may not succeed.`)
   return secrets.flatMap((found) => (found ? credentialsOf(found) : []))
 }
 

@@ -8,7 +8,7 @@ import { hostPortsOf } from '../runtime/host-ports.ts'
 
 /** @param logDirectory of the pod */
 export function sandboxMessage(config: PodSandboxConfig, logDirectory: string, cgroupParent: string): object {
-  const { metadata, hostname, annotations, labels, sysctls, privileged } = config
+  const { metadata, hostname, annotations, labels, sysctls, privileged, processes } = config
   const usesHost = config.ip === undefined
   return {
     metadata,
@@ -22,7 +22,7 @@ export function sandboxMessage(config: PodSandboxConfig, logDirectory: string, c
     linux: {
       cgroupParent,
       sysctls: { ...sysctls },
-      securityContext: { namespaceOptions: namespaces(usesHost, undefined), privileged: privileged ?? false },
+      securityContext: { namespaceOptions: namespaces(usesHost, processes), privileged: privileged ?? false },
     },
   }
 }
@@ -57,7 +57,7 @@ export function containerMessage(config: ContainerConfig, usesHost: boolean): ob
         capabilities: { addCapabilities: capabilities?.add ?? [], dropCapabilities: capabilities?.drop ?? [] },
         privileged: config.privileged ?? false,
         namespaceOptions: namespaces(usesHost, config.processes),
-        ...(user && { runAsUser: { value: Number(user) } }),
+        ...(user && userMessage(user)),
         ...(group && { runAsGroup: { value: Number(group) } }),
         readonlyRootfs: config.readonlyRootfs ?? false,
         supplementalGroups: config.supplementalGroups ?? [],
@@ -72,6 +72,10 @@ export function containerMessage(config: ContainerConfig, usesHost: boolean): ob
 export function resourcesMessage(resources: LinuxContainerResources): object {
   const { cpuShares = 0, cpuQuotaUs = 0, cpuPeriodUs = 100_000, memoryLimitBytes = 0 } = resources
   return { cpuShares, cpuQuota: cpuQuotaUs, cpuPeriod: cpuPeriodUs, memoryLimitInBytes: memoryLimitBytes }
+}
+
+function userMessage(user: string): object {
+  return /^\d+$/.test(user) ? { runAsUser: { value: Number(user) } } : { runAsUsername: user }
 }
 
 function namespaces(usesHost: boolean, processes: ContainerConfig['processes']): object {

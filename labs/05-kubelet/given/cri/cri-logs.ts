@@ -28,7 +28,7 @@ export async function* readLogFile(
       // Both are asked first: what the container wrote before it ended, or before the file was rotated, is read below.
       const isRotated = follow && (await isAnotherFile(path, file))
       const mayContinue = follow && !signal.aborted && (await isRunning())
-      for await (const line of lines(file.createReadStream({ start: position, autoClose: false }))) {
+      for await (const line of lines(blocksOf(file, position))) {
         // The runtime is in the middle of writing this line.
         if (line.at(-1) !== NEWLINE) break
         position += line.length
@@ -46,6 +46,17 @@ export async function* readLogFile(
     }
   } finally {
     await file.close()
+  }
+}
+
+/** A read stream would leave a listener on the file handle at each poll. */
+async function* blocksOf(file: FileHandle, start: number): AsyncGenerator<Buffer> {
+  let position = start
+  for (;;) {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(BLOCK_BYTES), 0, BLOCK_BYTES, position)
+    if (bytesRead === 0) return
+    position += bytesRead
+    yield buffer.subarray(0, bytesRead)
   }
 }
 

@@ -93,6 +93,7 @@ message LinuxContainerSecurityContext {
   bool privileged = 2;
   NamespaceOption namespace_options = 3;
   Int64Value run_as_user = 5;
+  string run_as_username = 6;
   Int64Value run_as_group = 12;
   bool readonly_rootfs = 7;
   repeated int64 supplemental_groups = 8;

@@ -238,7 +238,9 @@ export function createCriRuntime(cri: CriClient, place: CriPlace): CriRuntime {
       await cri.call('RemoveImage', { image: { image } })
     },
     async pullImage(image, credentials = []) {
-      const [auth] = credentialsFor(image, credentials, DEFAULT_REGISTRY)
+      const [login] = credentialsFor(image, credentials, DEFAULT_REGISTRY)
+      // containerd would compare the address with the host that it asks, and a Secret may have a pattern or a short name.
+      const auth = login && { ...login, serverAddress: '' }
       const request = { image: { image }, ...(auth && { auth }) }
       return (await cri.call<{ imageRef: string }>('PullImage', request, NO_LIMIT)).imageRef
     },

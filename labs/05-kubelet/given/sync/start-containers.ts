@@ -192,7 +192,10 @@ async function startContainer(
     uid,
     container,
     ({ type, reason, message }) => recorder.record(subject, type, reason, message),
-    () => pullCredentials(pod, place.environmentSources.secret),
+    () =>
+      pullCredentials(pod, place.environmentSources.secret, (message) =>
+        recorder.record(eventSubject(pod), 'Warning', 'FailedToRetrieveImagePullSecret', message),
+      ),
   )
   if (!image.ready) return fail(image.waiting, image.retryAfterMs)
 
@@ -203,7 +206,8 @@ async function startContainer(
     const environment = await containerEnvironment(pod, container, place.environmentSources, (message) =>
       recorder.record(subject, 'Warning', 'InvalidEnvironmentVariable', message),
     )
-    verifyRunAsNonRoot(pod, container, await parts.images.userOf(container.image ?? ''))
+    const imageUser = await parts.images.userOf(container.image ?? '')
+    verifyRunAsNonRoot(pod, container, imageUser)
     const attempt = attemptFor(pod, name, latest, place.sandboxId)
     const ofVolumes = containerMounts(container, place.volumes, environment, readOnlyVolumes(pod))
     // Simulated containers mount nothing.
@@ -219,7 +223,11 @@ async function startContainer(
     ]
     const processes = processesSeenBy(container, pod, before)
     const security = await parts.host.containerSecurity(pod, container, parts.memoryCapacityBytes)
-    const config = { ...containerConfig(pod, container, { environment, mounts, attempt }), ...security, processes }
+    const config = {
+      ...containerConfig(pod, container, { environment, mounts, attempt, imageUser }),
+      ...security,
+      processes,
+    }
     id = await runtime.createContainer(place.sandboxId, config, place.config)
   } catch (error) {
     await release()
