@@ -6,6 +6,7 @@ import Docker from 'dockerode'
 import { afterEach, expect, it } from 'vitest'
 import { connectDocker, type DockerEngine } from '#kubelet/given/docker/docker-engine.ts'
 import { logEntries, ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
+import { withSharedParts } from '#kubelet/given/docker/docker-sandbox.ts'
 import { readUsage } from '#kubelet/given/docker/docker-usage.ts'
 
 const TIME = '2026-01-01T00:00:00.000000000Z'
@@ -122,4 +123,26 @@ it.each([
     HostConfig: { NetworkMode, LogConfig: ROTATED_LOG },
     Healthcheck: { Test: ['NONE'] },
   })
+})
+
+it('with Podman, a volume with options is created before its container, and removed after it', async () => {
+  const volumes = new Map<string, unknown>()
+  let mounted = ''
+  const engine = await startEngine(async (path, response) => {
+    if (path.startsWith('/volumes/create')) {
+      const { Name, DriverOpts } = (await json(response.req)) as Docker.VolumeCreateOptions
+      volumes.set(Name!, DriverOpts)
+    } else if (path.startsWith('/containers/create')) {
+      mounted = ((await json(response.req)) as Docker.ContainerCreateOptions).HostConfig!.Mounts![0]!.Source
+    } else if (response.req.method === 'DELETE') {
+      volumes.delete(path.split(/[/?]/)[2]!)
+      response.statusCode = 204
+    }
+    response.end(JSON.stringify({ Id: 'c1', Components: [{ Name: 'Podman Engine' }], Mounts: [{ Name: mounted }] }))
+  })
+  const body = withSharedParts({}, { memoryVolumes: [{ hostPath: '/cache' }] } as never)
+  const id = await engine.createContainer('sandbox', body)
+  expect(volumes.get(mounted)).toMatchObject({ type: 'tmpfs', o: 'mode=0777' })
+  await engine.removeContainer(id)
+  expect(volumes.size).toBe(0)
 })

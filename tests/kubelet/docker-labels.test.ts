@@ -34,11 +34,13 @@ it('the test pod of the start has all labels of a sandbox', () => {
   const place = {
     dockerName: 'a',
     subnet: '',
+    gateway: '',
+    inContainer: false,
     nodeContainer: '',
     nodeIp: '',
     podCidr: '10.244.1.0/24',
     kubeletFolder: '',
   }
-  const { body } = planTestPod(place, '/folder', 'file')
+  const { body } = planTestPod(place, '/folder', 'file', { tcp: 1, udp: 1 })
   expect(Object.keys(body.Labels!).sort()).toEqual(Object.keys(labels).sort())
 })

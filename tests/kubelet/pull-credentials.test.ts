@@ -1,8 +1,8 @@
 /** Choice of the credentials for an image pull (kubernetes pkg/credentialprovider/keyring_test.go). */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Pod, Secret, Stored } from '#kit/api/objects.ts'
 import { pullCredentials } from '#kubelet/given/containers/pull-secrets.ts'
-import { credentialsFor } from '#kubelet/given/docker/docker-pull.ts'
+import { credentialsFor, pullWithCredentials } from '#kubelet/given/docker/docker-pull.ts'
 
 const DEFAULT_REGISTRY = 'https://index.hub.example/v1/'
 
@@ -18,6 +18,16 @@ it.each([
   const servers = ['hub.test', '*.test', 'hub.test/team', 'https://hub.test:5000/v2/', DEFAULT_REGISTRY]
   const all = servers.map((serverAddress) => ({ serverAddress, username: 'alice' }))
   expect(credentialsFor(image, all, DEFAULT_REGISTRY).map(({ serverAddress }) => serverAddress)).toEqual(expected)
+})
+
+it.each([
+  ['hub.example', 'team/web', DEFAULT_REGISTRY],
+  ['https://hub.example', 'hub.example/team/web', DEFAULT_REGISTRY],
+  ['*.test', 'hub.test/web', 'hub.test'],
+])('a Secret for %s is used for %s, with the address %s', async (serverAddress, image, serveraddress) => {
+  const pull = vi.fn(async () => {})
+  await pullWithCredentials(image, [{ serverAddress, username: 'alice' }], DEFAULT_REGISTRY, pull)
+  expect(pull).toHaveBeenCalledWith({ authconfig: { username: 'alice', serveraddress } })
 })
 
 it("a pod's credentials are in its imagePullSecrets, in both of their formats", async () => {
@@ -39,8 +49,10 @@ it("a pod's credentials are in its imagePullSecrets, in both of their formats", 
   } as unknown as Stored<Pod>
   const secret = async (namespace: string, name: string) =>
     (namespace === 'team' ? secrets[name] : undefined) as Secret | undefined
-  expect(await pullCredentials(pod, secret)).toEqual([
+  const warn = vi.fn()
+  expect(await pullCredentials(pod, secret, warn)).toEqual([
     { serverAddress: 'hub.test', username: 'alice', password: 'a:b' },
     { serverAddress: 'old', username: 'bob', password: 'b' },
   ])
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('image pull secrets (missing)'))
 })

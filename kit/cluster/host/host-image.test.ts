@@ -121,14 +121,20 @@ it('a build may be slow, but it is ended when it stalls', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const progress = new PassThrough()
   const { build, builds } = mockEngine(() => progress)
-  const failed = expect(build()).rejects.toThrow('The build made no progress within 300 seconds.')
+  const failed = expect(build()).rejects.toThrow('The download made no progress for 300 seconds.')
   while (builds.length === 0) await new Promise(setImmediate)
+  const report = (current: number) =>
+    progress.write(`${JSON.stringify({ status: 'Downloading', progressDetail: { current } })}\n`)
   for (let minute = 0; minute < 10; minute++) {
-    progress.write('{"status": "Downloading"}\n')
+    report(minute)
     await vi.advanceTimersByTimeAsync(60_000)
   }
   expect(builds[0]!.abortSignal.aborted).toBe(false)
-  await vi.advanceTimersByTimeAsync(300_000)
+  // The containerd store repeats its last line.
+  for (let minute = 0; minute < 5; minute++) {
+    report(9)
+    await vi.advanceTimersByTimeAsync(60_000)
+  }
   await failed
   expect(builds[0]!.abortSignal.aborted).toBe(true)
 })

@@ -3,15 +3,14 @@
  * kit makes its other images. The engine builds it, so it fits the engine's CPU. It is built once; that needs a network.
  */
 import { createHash } from 'node:crypto'
-import { createInterface } from 'node:readline'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { userConfigFile } from '#kubelet/given/docker/docker-config.ts'
-import { userCredentials } from '#kubelet/given/docker/docker-pull.ts'
+import { registryOf, userCredentials } from '#kubelet/given/docker/docker-pull.ts'
+import { type ProgressLine, watchDownload } from '#kubelet/given/docker/download-watchdog.ts'
 import { readJsonFile } from '../data/cluster-directory.ts'
 import { engineAddress } from '../engine/engine-place.ts'
 import { tarStream } from '../images/root-filesystem.ts'
-import { withinLimit } from '../images/time-limit.ts'
 
 export const HOST_IMAGE = 'brain-and-muscle/host:1'
 const DEFAULT_BASE_IMAGE = 'node:22-bookworm-slim'
@@ -25,9 +24,6 @@ const RECIPE = createHash('sha256').update(INSTALL).digest('hex')
 const RECIPE_LABEL = 'brain-and-muscle.host-recipe'
 const BASE_LABEL = 'brain-and-muscle.host-base'
 const SHOWN_LINES = 6
-/** A slow download may take as long as it likes, because the engine reports its progress all the time. */
-const MAX_SILENCE_MS = 300_000
-const LOGIN_TIMEOUT_MS = 60_000
 const REFUSED_LOGIN = /unauthorized|denied|authentication|incorrect username/i
 
 export function baseImage(): string {
@@ -90,37 +86,25 @@ async function build(docker: Dockerode, more: object, report: (detail: string) =
     new Map([['/Dockerfile', { kind: 'text', text: `FROM ${base}\n${INSTALL}\n`, mode: 0o644 }]]),
   )
   const labels = { [RECIPE_LABEL]: RECIPE, [BASE_LABEL]: base }
-  // The engine ends a build whose client is gone.
-  const over = new AbortController()
-  const options = { t: HOST_IMAGE, forcerm: true, labels, buildargs: proxyArguments(), abortSignal: over.signal }
-  const unlessStalled = <T>(next: Promise<T>) => withinLimit(next, MAX_SILENCE_MS, 'The build made no progress', '')
-  try {
-    const progress = await unlessStalled(docker.buildImage(context as never, { ...options, ...more }))
-    const lines = createInterface({ input: progress })[Symbol.asyncIterator]()
-    const percentOf = createPercentage()
-    while (true) {
-      const { done, value: line } = await unlessStalled(lines.next())
-      if (done) return
-      const news: BuildNews = JSON.parse(line || '{}')
-      if (news.errorDetail || news.error) throw new Error(news.errorDetail?.message ?? news.error)
-      if (news.status === 'Downloading') report(`downloading ${base}: ${percentOf(news)} %`)
-      if (news.stream?.includes(INSTALL)) report('installing iptables and busybox in it')
-      else if (news.stream?.trim()) printed.push(news.stream.trim())
-    }
-  } catch (error) {
-    over.abort()
-    throw error
-  }
+  const options = { t: HOST_IMAGE, forcerm: true, labels, buildargs: proxyArguments(), ...more }
+  const percentOf = createPercentage()
+  await watchDownload(
+    (abortSignal) => docker.buildImage(context as never, { ...options, abortSignal }),
+    (line) => {
+      if (line.status === 'Downloading') report(`downloading ${base}: ${percentOf(line)} %`)
+      if (line.stream?.includes(INSTALL)) report('installing iptables and busybox in it')
+      else if (line.stream?.trim()) printed.push(line.stream.trim())
+    },
+  )
 }
 
 /** The option of a build with the user's `docker login` for this image's registry, if there is one. */
 async function loginFor(docker: Dockerode, image: string): Promise<object | undefined> {
   const { IndexServerAddress: defaultRegistry = '' } = await docker.info()
-  // A credential helper may wait for a password that nobody types.
-  const asked = withinLimit(userCredentials(image, defaultRegistry), LOGIN_TIMEOUT_MS, 'No login was found')
-  const [login] = await asked.catch(() => [])
+  const [login] = await userCredentials(image, defaultRegistry)
   if (!login) return undefined
-  const { serverAddress, username, password, identityToken: identitytoken } = login
+  const serverAddress = registryOf(image, defaultRegistry)
+  const { username, password, identityToken: identitytoken } = login
   const logins = JSON.stringify({
     [serverAddress]: { serveraddress: serverAddress, username, password, identitytoken },
   })
@@ -147,20 +131,9 @@ function proxyArguments(): Record<string, string> {
   return variables
 }
 
-interface BuildNews {
-  readonly stream?: string
-  readonly errorDetail?: { readonly message?: string }
-  /** Deprecated since version 1.48 of the engine's API. */
-  readonly error?: string
-  readonly status?: string
-  /** Of a layer. */
-  readonly id?: string
-  readonly progressDetail?: { readonly current?: number; readonly total?: number }
-}
-
 /** Of all layers that have begun, in steps of five, so that a log gets few lines. */
-function createPercentage(): (news: BuildNews) => number {
-  const layers = new Map<string | undefined, BuildNews['progressDetail']>()
+function createPercentage(): (line: ProgressLine) => number {
+  const layers = new Map<string | undefined, ProgressLine['progressDetail']>()
   const sum = (field: 'current' | 'total') =>
     [...layers.values()].reduce((all, layer) => all + (layer?.[field] ?? 0), 0)
   return ({ id, progressDetail }) => {

@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { parseRoutes } from './host-routes.ts'
 import { chooseSubnet, claimNetwork, hasCollision } from './network.ts'
 import { ensureNodeContainer, type NodeContainerOptions } from './node-container.ts'
+import { removeCluster } from './remove-cluster.ts'
 
 const MTU = 'com.docker.network.driver.mtu'
 
@@ -63,4 +64,21 @@ it('SELinux does not confine a node, because its rules need kernel modules', asy
   }
   await expect(ensureNodeContainer(docker as never, options)).rejects.toThrow('enough')
   expect(createContainer.mock.calls[0]![0].HostConfig?.SecurityOpt).toEqual(['label=disable'])
+})
+
+it('a cluster is removed from Podman, which keeps a container as long as another one depends on it', async () => {
+  // Each one uses the namespaces of the one before it.
+  const left = ['node', 'sandbox', 'web']
+  const docker = {
+    listNetworks: async () => [],
+    listContainers: async () => left.map((Id) => ({ Id, Names: [], Labels: {} })),
+    getContainer: (id: string) => ({
+      async remove() {
+        if (id !== left.at(-1)) throw new Error(`container ${id} has dependent containers`)
+        left.pop()
+      },
+    }),
+  }
+  expect(await removeCluster(docker as never, 'test')).toBe(3)
+  expect(left).toEqual([])
 })

@@ -7,9 +7,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { hasOldLabels } from '#kubelet/given/docker/docker-labels.ts'
+import { removeNamedVolumes } from '#kubelet/given/docker/podman-volumes.ts'
 import { CLUSTER_LABEL } from './network.ts'
 
-type Found = Pick<Dockerode.ContainerInfo, 'Id' | 'Names' | 'Labels'>
+type Found = Pick<Dockerode.ContainerInfo, 'Id' | 'Names' | 'Labels'> & Partial<Pick<Dockerode.ContainerInfo, 'Mounts'>>
 
 const LAST_LOOK_MS = 250
 const MAX_LOOKS = 20
@@ -43,8 +44,8 @@ export async function removeOldPods(docker: Dockerode, clusterName: string): Pro
 /** @returns the ids of what was there. */
 async function removeOnce(docker: Dockerode, clusterName: string, spared?: string): Promise<string[]> {
   const containers = (await containersOf(docker, clusterName)).filter(({ Names }) => !Names.includes(`/${spared}`))
-  await removeContainers(docker, containers)
-  const networks = await docker.listNetworks({ filters: filtersFor(clusterName) })
+  const areGone = await removeContainers(docker, containers)
+  const networks = areGone ? await docker.listNetworks({ filters: filtersFor(clusterName) }) : []
   await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(unlessGoneOrUsed)))
   return [...containers, ...networks].map(({ Id }) => Id)
 }
@@ -69,10 +70,25 @@ async function containersOf(docker: Dockerode, clusterName: string): Promise<Fou
   return found
 }
 
-async function removeContainers(docker: Dockerode, containers: readonly Found[]): Promise<void> {
-  await Promise.all(
-    containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(unlessGone)),
-  )
+/**
+ * Podman refuses to remove a container whose namespaces another one uses, so such a container waits for the next round.
+ *
+ * @returns whether all are gone
+ */
+async function removeContainers(docker: Dockerode, containers: readonly Found[]): Promise<boolean> {
+  const stillNeeded: Found[] = []
+  const removals = containers.map(async (container) => {
+    try {
+      await docker.getContainer(container.Id).remove({ force: true, v: true }).catch(unlessGone)
+      await removeNamedVolumes(docker, container.Mounts?.map(({ Name }) => Name) ?? [])
+    } catch (error) {
+      if (!(error as Error).message.includes('dependent containers')) throw error
+      stillNeeded.push(container)
+    }
+  })
+  await Promise.all(removals)
+  if (stillNeeded.length === 0) return true
+  return stillNeeded.length < containers.length && removeContainers(docker, stillNeeded)
 }
 
 /** Containers that have joined it, such as a database, keep running without it. */

@@ -15,6 +15,8 @@ import { type ImageStore, isContainerdStore, isLocalImage, withDigest } from './
 import { logEntries, openLog, ROTATED_LOG } from './docker-logs.ts'
 import { type PullOptions, pullWithCredentials } from './docker-pull.ts'
 import { asStdout, demultiplex, lines, withoutStartFailure } from './docker-streams.ts'
+import { createSharedDownloadWatchdog, type ProgressLine, unlessStalled, watchDownload } from './download-watchdog.ts'
+import { createNamedVolumes, removeNamedVolumes } from './podman-volumes.ts'
 
 /** The body of `POST /containers/create`. */
 export type ContainerCreateBody = Omit<Docker.ContainerCreateOptions, 'name'>
@@ -138,6 +140,7 @@ export interface DockerEngine {
 /** Connects as the docker command does. Nothing is sent before the first call. */
 export function connectDocker(docker: Docker = createDockerClient()): DockerEngine {
   let talksToPodman: boolean | undefined
+  const watchSharedDownload = createSharedDownloadWatchdog()
   return {
     version: async () => (await call(() => docker.version())).Version,
 
@@ -147,12 +150,15 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       const Labels = body.Labels && labelsForEngine(body.Labels)
       // The engine's default log driver may keep no logs, or need a server that is out of reach.
       const HostConfig = { LogConfig: ROTATED_LOG, ...body.HostConfig }
+      const { Mounts } = HostConfig
+      if (talksToPodman && Mounts) HostConfig.Mounts = await call(() => createNamedVolumes(docker, Mounts))
       // Kubernetes has probes instead, and never runs the HEALTHCHECK of an image.
       const create = () =>
         call(() => docker.createContainer({ ...options, name, Labels, HostConfig, Healthcheck: { Test: ['NONE'] } }))
       const container = await create().catch(async (error: unknown) => {
         const isTaken = error instanceof DockerError && error.statusCode === 409
         if (isTaken && (await removeIfOld(docker, name))) return create()
+        await removeNamedVolumes(docker, HostConfig.Mounts?.map(({ Source }) => Source) ?? [])
         throw error
       })
       return container.id
@@ -160,7 +166,13 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
     startContainer: (id) => tolerate([304], () => docker.getContainer(id).start()),
     stopContainer: (id, timeoutSeconds) =>
       tolerate([304, 404], () => docker.getContainer(id).stop({ t: timeoutSeconds })),
-    removeContainer: (id) => tolerate([404, 409], () => docker.getContainer(id).remove({ force: true, v: true })),
+    async removeContainer(id) {
+      talksToPodman ??= await call(() => isPodman(docker))
+      const container = docker.getContainer(id)
+      const found = talksToPodman ? await unlessMissing(() => container.inspect()) : undefined
+      await tolerate([404, 409], () => container.remove({ force: true, v: true }))
+      await removeNamedVolumes(docker, found?.Mounts.map(({ Name }) => Name) ?? [])
+    },
     async updateContainer(id, resources) {
       await call(() => docker.getContainer(id).update(resources))
     },
@@ -240,13 +252,18 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       const store: ImageStore = await call(() => docker.info())
       const present = await unlessMissing(() => docker.getImage(image).inspect())
       if (present && isLocalImage(image, present, store)) return
+      const watch = isContainerdStore(store) ? watchDownload : watchSharedDownload
       await pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', async (options) => {
-        if (!present && isContainerdStore(store)) await pullDigestFirst(docker, image, options)
-        await pull(docker, image, options)
+        const pull = (name: string) =>
+          watch((abortSignal) => call(() => docker.pull(name, { ...options, abortSignal })))
+        // If the image got its tag before its second name, a pod without credentials could take it for a local one.
+        const digest = !present && isContainerdStore(store) && (await digestInRegistry(docker, image, options))
+        if (digest) await pull(withDigest(image, digest))
+        await pull(image)
         const pulled = await call(() => docker.getImage(image).inspect())
         if (!isContainerdStore(store) || !isLocalImage(image, pulled, store)) return
         // The tag has moved to a new image. In this store, an image's id is its digest.
-        await pull(docker, withDigest(image, pulled.Id), options)
+        await pull(withDigest(image, pulled.Id))
       })
     },
   }
@@ -268,20 +285,15 @@ async function withSharedHostname(docker: Docker, body: ContainerCreateBody): Pr
   return { ...body, Hostname: Config.Hostname }
 }
 
-async function pull(docker: Docker, image: string, options: PullOptions): Promise<void> {
-  await untilDone(docker, await call(() => docker.pull(image, options)))
-}
-
-/** If the image got its tag before its second name, a pod without credentials could take it for a local one. */
-async function pullDigestFirst(docker: Docker, image: string, options: PullOptions): Promise<void> {
+/** Undefined if the registry refuses. The pull of the tag then gives the better message. */
+async function digestInRegistry(docker: Docker, image: string, options: PullOptions): Promise<string | undefined> {
   const asking = docker.getImage(image).distribution(options)
-  // If the registry refuses, the pull of the tag gives the better message.
-  const answer = await asking.catch(() => undefined)
-  if (answer) await pull(docker, withDigest(image, answer.Descriptor.digest), options)
+  const answer = await unlessStalled(() => asking.catch(() => undefined))
+  return answer?.Descriptor.digest
 }
 
 /**
- * Follows a pull or an import to its end. The engine answers 200 as soon as it begins, so an error that comes later is only told
+ * Follows an import or a local build to its end. The engine answers 200 as soon as it begins, so an error that comes later is only told
  * in the last lines of the answer.
  */
 export async function untilDone(docker: Docker, progress: NodeJS.ReadableStream): Promise<void> {
@@ -290,11 +302,6 @@ export async function untilDone(docker: Docker, progress: NodeJS.ReadableStream)
   )
   const failure = lines.find(({ error, errorDetail }) => error !== undefined || errorDetail !== undefined)
   if (failure) throw new Error(failure.errorDetail?.message ?? failure.error)
-}
-
-interface ProgressLine {
-  readonly error?: string
-  readonly errorDetail?: { readonly message?: string }
 }
 
 /**

@@ -13,6 +13,10 @@ import type Docker from 'dockerode'
 import type { AuthConfig } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { credentialsIn, type DockerConfig, userConfigFile } from './docker-config.ts'
+import { StalledDownload } from './download-watchdog.ts'
+
+/** A credential helper may wait for a password that nobody types. */
+const HELPER_TIMEOUT_MS = 60_000
 
 export interface PullOptions {
   readonly authconfig?: Docker.AuthConfig
@@ -29,10 +33,13 @@ export async function pullWithCredentials(
   const candidates = [...brought, ...(await userCredentials(image, defaultRegistry))]
   if (candidates.length === 0) return pull({})
   const refusals = new Set<string>()
-  for (const { username, password, serverAddress: serveraddress, identityToken: identitytoken } of candidates) {
+  // The containerd store compares this address with the image's host, so it cannot be a Secret's pattern.
+  const serveraddress = registryOf(image, defaultRegistry)
+  for (const { username, password, identityToken: identitytoken } of candidates) {
     try {
       return await pull({ authconfig: { username, password, serveraddress, identitytoken } })
     } catch (error) {
+      if (error instanceof StalledDownload) throw error
       refusals.add(describeError(error))
     }
   }
@@ -51,10 +58,12 @@ export function credentialsFor(
   defaultRegistry: string,
 ): AuthConfig[] {
   const [host, ...path] = fullName(image, defaultRegistry).split('/')
+  const isDefault = host === withoutScheme(defaultRegistry)
   return credentials
     .filter(({ serverAddress }) => {
       const [wantedHost = '', ...wantedPath] = withoutScheme(serverAddress).split('/')
-      return isHost(host!, wantedHost) && path.join('/').startsWith(wantedPath.join('/'))
+      const isShortName = isDefault && `index.${wantedHost}` === host
+      return (isShortName || isHost(host!, wantedHost)) && path.join('/').startsWith(wantedPath.join('/'))
     })
     .sort((a, b) => withoutScheme(b.serverAddress).localeCompare(withoutScheme(a.serverAddress)))
 }
@@ -66,6 +75,12 @@ export function fullName(image: string, defaultRegistry: string): string {
   const hasHost = rest.length > 0 && (/[.:]/.test(first) || first === 'localhost')
   if (!hasHost) return `${index}/${image}`
   return `index.${first}` === index ? `index.${image}` : image
+}
+
+/** The address of the image's registry, as `docker login` writes it. */
+export function registryOf(image: string, defaultRegistry: string): string {
+  const host = fullName(image, defaultRegistry).split('/')[0]!
+  return host === withoutScheme(defaultRegistry) ? defaultRegistry : host
 }
 
 /** Without the version of the registry's API either, which `docker login` writes for the default registry. */
@@ -85,8 +100,7 @@ export async function userCredentials(image: string, defaultRegistry: string): P
   const host = fullName(image, defaultRegistry).split('/')[0]!
   const helper = config.credHelpers?.[host] ?? config.credsStore
   if (!helper) return credentialsFor(image, credentialsIn(config.auths), defaultRegistry)
-  const serverAddress = host === withoutScheme(defaultRegistry) ? defaultRegistry : host
-  return askHelper(helper, serverAddress)
+  return askHelper(helper, registryOf(image, defaultRegistry))
 }
 
 async function readUserConfig(): Promise<DockerConfig> {
@@ -103,10 +117,16 @@ async function askHelper(helper: string, serverAddress: string): Promise<AuthCon
   program.on('error', () => {})
   program.stdin.on('error', () => {})
   program.stdin.end(serverAddress)
+  const timer = setTimeout(() => {
+    program.kill()
+    program.stdout.destroy()
+  }, HELPER_TIMEOUT_MS)
   try {
     const { Username: username, Secret: secret } = JSON.parse(await text(program.stdout))
     return [{ serverAddress, ...(username === '<token>' ? { identityToken: secret } : { username, password: secret }) }]
   } catch {
     return []
+  } finally {
+    clearTimeout(timer)
   }
 }
