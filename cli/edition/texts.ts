@@ -8,6 +8,19 @@ import { LAB_OF } from '#loading/component-sources.ts'
 
 /** The text of .gitignore. npm packs no file of this name, so an installed kit has none to copy. */
 export const IGNORED = ['node_modules/', '.cluster/', '.lab/', ...JUNK_FILES, ''].join('\n')
+/** The rest of .gitignore in a folder that has the checker. */
+export const IGNORED_FOR_GRADING = `
+# What a teacher keeps here for grading. It has students' data, or tests that they must not see.
+/private/
+/*.csv
+/*.zip
+/downloads/
+/results/
+/week-*.yaml
+/assignment-*.yaml
+/hidden/
+/labs/*/tests/hidden/
+`
 /** The same line ends on every system. A merge keeps the pass notes of both branches. */
 export const ATTRIBUTES = '* text=auto eol=lf\npassed-*.txt merge=union\n'
 /** A script that calls tsc begins with this command. */

@@ -6,7 +6,7 @@ import { listFiles } from '#kit/system/file-tree.ts'
 import { FOR_MAINTAINERS } from '../help.mjs'
 import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
 import { bookFiles } from './guide-files.ts'
-import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'
+import { ATTRIBUTES, IGNORED, IGNORED_FOR_GRADING, INSTALL_TOOLS } from './texts.ts'
 
 const FOLDERS = ['checker', 'cli', 'docs', 'kit', 'solutions']
 const ROOT_FILES = [
@@ -26,7 +26,7 @@ const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml']
 
 export function workshopFiles(root: string): EditionFiles {
   const files: EditionFiles = new Map([
-    ['.gitignore', IGNORED],
+    ['.gitignore', IGNORED + IGNORED_FOR_GRADING],
     ['.gitattributes', ATTRIBUTES],
   ])
   const copy = (path: string) => files.set(path, readFileSync(join(root, path)))
