@@ -290,12 +290,13 @@ it('Blackboard', async () => {
   expect(await week(2, '3.4', second, '', '--only', 'ann')).toEqual(['', '', 'Exempt'])
   expect(printed).toMatch(/those of an earlier submission[\s\S]*not judged yet: Bob Ray; Ida Krug/)
   // These steps had a deadline in another file.
-  const answers = `${answerUnder('To accept the change')}${answerUnder('To keep these points')}`
+  const due = 'due: 2026-12-08\n'
+  const answers = `${due}${answerUnder('To accept the change')}${answerUnder('To keep these points')}`
   expect(await week(2, '3.4', second, answers)).toEqual(['50', '0', 'Exempt'])
-  expect(await week(2, '3.4', second, '', '--only', 'ida')).toEqual(['', '0', 'Exempt'])
+  expect(await week(2, '3.4', second, due, '--only', 'ida')).toEqual(['', '0', 'Exempt'])
 
   const third = { 'Red 15-10': work(RIGHT, '6.1'), 'ida 15-10': work(RIGHT, '6.2') }
-  expect(await week(3, '6.1', third, 'owners: { Red: [ann, bob] }')).toEqual(['50', '50', ''])
+  expect(await week(3, '6.1', third, 'due: 2026-12-15\nowners: { Red: [ann, bob] }')).toEqual(['50', '50', ''])
   expect(printed).toContain('none of these steps is begun')
 })
 
@@ -350,11 +351,11 @@ Participant 102,Bo Kim,Submitted,,"Sunday, 1 March 2026, 11:59 PM",,,100.00,Yes,
   },
   {
     what: 'an extension in the status',
-    cells: ['80', '60'],
+    cells: ['80', '100'],
     sheet: `Identifier,Full name,Status,${ENGLISH}
 Participant 101,Ann Lee,"Submitted - Extension granted until: Tuesday, 3 March 2026, 11:59 PM",,100.00,Yes,\
 "Thursday, 5 March 2026, 8:14 PM",-
-Participant 102,Bo Kim,Submitted - 3 days 20 hours late,,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-`,
+Participant 102,Bo Kim,Submitted - 3 hours 45 mins early,,100.00,Yes,"Sunday, 1 March 2026, 8:14 PM",-`,
   },
   {
     what: 'a marking workflow, in German',
@@ -478,7 +479,11 @@ it('asks when a deadline meets a new step, but not when some of its steps are gr
   expect(await run('3.1,3.2')).toEqual(['100'])
   const extended = DUE_MARCH_1.replace('03-01', '03-02')
   put('results/overrides.yaml', extended)
-  expect([await run('3.1'), await run('3.1,3.2'), await run('3.2')]).toEqual([['100'], ['100'], ['100']])
+  for (const step of ['3.1', '3.2']) {
+    // Only the column's lost step is asked about.
+    expect([await run(step), printed.match(/^ +\? .*/gm)]).toEqual([[''], [expect.stringContaining('more steps')]])
+    expect(await run('3.1,3.2')).toEqual(['100'])
+  }
   expect([await run('3.1-3.3'), await run('3.1-3.3')]).toEqual([[''], ['']])
   put('results/overrides.yaml', extended + answerUnder('If this is the same assignment'))
   expect(await run('3.1-3.3')).toEqual(['100'])
@@ -487,11 +492,14 @@ it('asks when a deadline meets a new step, but not when some of its steps are gr
 it("asks before the default column loses another assignment's points", async () => {
   const file = download('1.zip', { 'leeann_1_10_labs.zip': work(RIGHT, '3.1', '3.2') })
   const fresh = 'Student,ID,SIS User ID,SIS Login ID,Section\nPoints Possible,,,,\n"Lee, Ann",1,s1,ann,A\n'
-  const imported = fresh.replace('Section', '$&,Brain & Muscle (5)').replace(',,,,', '$&,100').replace(',A\n', ',A,7\n')
+  const imported = fresh
+    .replace('Section', '$&,Brain & Muscle (5)')
+    .replace(',,,,', '$&,100')
+    .replace(',A\n', ',A,10\n')
   const run = (steps: string, text: string) => grade('Brain', file, '--step', steps, '--gradebook', put('a.csv', text))
-  expect([await run('3.1', imported), printed]).toEqual([['7'], expect.stringContaining('has points already')])
+  expect([await run('3.1', imported), printed]).toEqual([['10'], expect.stringContaining('has points already')])
   expect([await run('3.1', fresh), await run('3.1', imported)]).toEqual([['10'], ['100']])
-  expect([await run('3.2', imported), printed]).toEqual([['7'], expect.stringContaining('was written for 3.1')])
+  expect([await run('3.2', imported), printed]).toEqual([['10'], expect.stringContaining('was written for 3.1')])
   put('results/overrides.yaml', answerUnder('If this is the same assignment'))
   expect(await run('3.2', imported)).toEqual(['100'])
 })

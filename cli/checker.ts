@@ -1,9 +1,9 @@
 /**
- * `npm run checker -- week-1.yaml`, or `npm run checker -- SUBMISSIONS… [options]`: grades submissions.
+ * `npm run checker -- private/week-1.yaml`, or `npm run checker -- SUBMISSIONS… [options]`: grades submissions.
  *
  * An assignment's file names the submissions, the steps and the roster, and has your decisions. A first run with
- * options and `--out` prints such a file. With a file, `--step`, `--only` and `--again` choose what is judged again,
- * and the grades still cover the whole assignment.
+ * options and `--out` prints such a file. If the file names its steps, `--step`, `--only` and `--again` choose what is
+ * judged again, and the grades still cover the whole assignment. Keep all your files in `private`, which Git ignores.
  *
  * A submission is a checkout, its `labs` folder, a zip or tar.gz of these, or a whole download from a course platform.
  *
@@ -62,7 +62,7 @@
  * docs/grading.md leads through a first class, and docs/grading-reference.md has the details.
  *
  * Exit code: 0 when all submissions were graded, whatever their points; 1 when one could not be graded; 2 for a wrong
- * command line; 130 after Ctrl-C.
+ * command line, or if another run is using the folder of results; 130 after Ctrl-C.
  */
 
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -74,11 +74,11 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import type { GradingCluster } from '../checker/cluster/grade-on-cluster.ts'
 import { bindAnswers } from '../checker/grade/bind-answers.ts'
-import { readHistory, writeHistory } from '../checker/grade/history.ts'
+import { includesAll, readHistory, writeHistory } from '../checker/grade/history.ts'
 import { limitTo } from '../checker/grade/merge.ts'
 import { stepsWithPartCredit } from '../checker/grade/partial-credit.ts'
 import { withFirstTime } from '../checker/grade/repeated-attempts.ts'
-import { gradeAll, type RunOptions } from '../checker/grade/run.ts'
+import { gradeAll, type RunOptions, recallAll } from '../checker/grade/run.ts'
 import { warnAboutStars } from '../checker/grade/star-steps.ts'
 import { openStore } from '../checker/grade/store.ts'
 import { tryHiddenTests } from '../checker/grade/try-hidden-tests.ts'
@@ -87,13 +87,16 @@ import { setAsideDeepFiles } from '../checker/intake/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../checker/intake/deliveries.ts'
 import { fingerprintOf } from '../checker/intake/fingerprint.ts'
 import { withLessonHistory } from '../checker/intake/lesson-history.ts'
-import { hashOfHidden, visibleIdOf } from '../checker/judge/hidden-tests.ts'
+import { hashOfHidden, isHidden, visibleIdOf } from '../checker/judge/hidden-tests.ts'
 import { judgeSubmission } from '../checker/judge/judge-submission.ts'
 import { strongestIsolation, whyNoSandbox } from '../checker/judge/sandbox/choose-isolation.ts'
 import { type Isolation, podIsolation, processIsolation } from '../checker/judge/sandbox/isolate.ts'
 import { FORMATS, FORMATS_OF_ONE } from '../checker/report/formats.ts'
 import { plainLine, plainText } from '../checker/report/plain-text.ts'
-import { readFlags } from './checker/flags.ts'
+import { type Flags, readFlags } from './checker/flags.ts'
+import { withLockedResults } from './checker/lock.ts'
+import { ignoreNewResults, warnAboutGit } from './checker/private-files.ts'
+import { describeRun, review } from './checker/review.ts'
 import { readTask } from './checker/task.ts'
 import { gradesOf, rowsOf, writeResults } from './checker/write-results.ts'
 
@@ -104,15 +107,19 @@ const INTERRUPTED = 130
 /** In the folder of results. It keeps our solution's result for the hidden tests. */
 const TRIAL_FOLDER = '.solution'
 
-/** @param standIns for tests, which need no real judge */
-export async function main(
-  args: string[],
-  { grader, ...standIns }: Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader } = {},
-): Promise<number> {
+/** For tests, which need no real judge. */
+type StandIns = Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader }
+
+export async function main(args: string[], standIns: StandIns = {}): Promise<number> {
   const values = readFlags(args)
+  return values.out ? withLockedResults(values.out, () => check(values, standIns)) : check(values, standIns)
+}
+
+async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<number> {
   const task = await readTask(values, grader)
   const { incidents, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
   const out = values.out && resolve(values.out)
+  if (out) ignoreNewResults(out)
 
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
@@ -130,6 +137,7 @@ export async function main(
       steps: incidents ? undefined : steps,
       wantsHandIns: incidents !== undefined,
       scratch,
+      results: out,
       assignment: values.assignment,
     }
     const isOneStudent = values.format in FORMATS_OF_ONE
@@ -155,7 +163,10 @@ export async function main(
       // A release without a history may have graded these steps, and judging replaces its results.
       const setup = task.otherSetup()
       if (setup)
-        history.assignments = [...history.assignments, { steps, setup: { ...setup, run: 0 }, grades: new Map() }]
+        history.assignments = [
+          ...history.assignments,
+          { steps, firstRun: 0, setup: { ...setup, run: 0 }, grades: new Map() },
+        ]
       writeHistory(out, history)
     }
     const progress = (message: string) => {
@@ -187,7 +198,10 @@ export async function main(
         : await isolationFor(all.length === 1 && !incidents)
     progressLine.show('judging …')
     const kit = standIns.kit ?? hashKit(root)
-    const hiddenTests = hidden ? hashOfHidden(hidden) : ''
+    const hiddenRows = labs.flatMap((lab) => lab.steps.map(({ id }) => id)).filter(isHidden)
+    const hiddenTests = hidden
+      ? Object.fromEntries(hiddenRows.map((row) => [row, hashOfHidden(hidden, row)]))
+      : undefined
     const run: RunOptions = {
       ...(cluster && { judgeSubmission: cluster.judgeSubmission, labsAtOnce: workers }),
       root,
@@ -208,7 +222,8 @@ export async function main(
       progress,
       ...incidents?.judging,
       ...standIns,
-      kit: kit + hiddenTests,
+      kit,
+      hiddenTests,
     }
     const trial: RunOptions = {
       ...run,
@@ -221,17 +236,26 @@ export async function main(
     const judged = (await gradeAll(isWhole ? all : chosen, run)).map((grade) => limitTo(grade, labs))
     progressLine.clear()
     const remarks = [...aboutHiddenTests, ...warnAboutStars(labs, decisions)]
-    const results = { run, all, chosen, grades: judged, remarks, history, graded: { kit, hiddenTests, uploads } }
-    const written = out ? await writeResults(out, values, task, results) : { sentences: [], decisions, answering }
+    const others = out && !isWhole ? all.filter((delivery) => !chosen.includes(delivery)) : []
+    const reported = [...judged, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
+    const graded = { ...describeRun(values, task, all, stored ?? []), kit, hiddenTests, uploads, grades: reported }
+    const isFirstRun = !history.assignments.some((each) => includesAll(each.steps, steps))
+    // Nobody answers the questions of a repeated run, or of an autograder.
+    const asksNothing = seed !== undefined || (isOneStudent && !out)
+    const reviewed = asksNothing ? { decisions, withoutRow: [], missing: [] } : review(task, graded, history, decisions)
+    const results = { run, all, chosen, grades: reported, remarks, history, isFirstRun, reviewed }
+    const sentences = out ? await writeResults(out, values, task, results) : []
+    const aboutGit = (out || roster) && !isOneStudent ? warnAboutGit(values) : []
+    const asked = { decisions: reviewed.decisions, answering: { ...answering, withoutRow: reviewed.withoutRow } }
     const grades = gradesOf(chosen, judged)
     progressLine.clear()
     const text =
       incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades, written.decisions), written.answering, values.only.length > 0 ? [] : roster)
-        : FORMATS[values.format]!({ grades, decisions: written.decisions, isolation, answering: written.answering })
+        ? incidents.table(rowsOf(grades, asked.decisions), asked.answering, values.only.length > 0 ? [] : roster)
+        : FORMATS[values.format]!({ grades, isolation, ...asked })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
-    for (const sentence of [...remarks, ...written.sentences]) console.error(plainText(sentence))
+    for (const sentence of [...remarks, ...aboutGit, ...sentences]) console.error(plainText(sentence))
     // For incidents, an upload without a hand-in has always been a result like any other.
     return judged.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
   } catch (error) {

@@ -1,9 +1,9 @@
 /** The questions about the changes that `falling-grades.ts` finds. The instructor accepts a change by its `token`. */
-import { basename } from 'node:path'
+import { basename, parse } from 'node:path'
 import type { Decisions, LineToPaste, Question, Subject } from '../shared/decisions.ts'
 import { hashOf } from '../shared/hash-of.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
-import { answerAbout, pointsField } from './pasted-answers.ts'
+import { answerAbout, joinAnswers, pointsField } from './pasted-answers.ts'
 
 const CAUSES = {
   kit: 'The same code gets fewer points with this version of the kit',
@@ -12,6 +12,8 @@ const CAUSES = {
   sent: 'was graded before, and is missing now. Name it with the submissions again',
   code: 'The upload lacks code that was graded before. If an earlier upload has it, name that with the submissions',
   order: 'The upload has changed, but nothing shows that it is newer than the one that was graded before',
+  untimed:
+    "The code has changed, and has no time of submission, so it may be a later week's work. Name the code as it was at the deadline",
   same: 'The code has not changed. --again judges it once more',
   time: 'The code has not changed, but its time of submission or its due date has',
 } as const
@@ -38,11 +40,15 @@ export type MissingUpload = Pick<SubmissionGrade, 'id' | 'name'> & Pick<Change, 
 export type SetupCause =
   | { readonly kind: 'lost option'; readonly flag: string }
   | { readonly kind: 'lost decisions'; readonly file: string; readonly lines: readonly string[] }
-  | { readonly kind: 'old steps'; readonly column: string }
+  | { readonly kind: 'old steps'; readonly file: string | undefined; readonly column: string | undefined }
+  | { readonly kind: 'fewer steps' | 'old worksheet'; readonly steps: readonly string[] }
+  | { readonly kind: 'other worksheet' }
   | { readonly kind: 'old download'; readonly steps: readonly string[] }
 
 export interface SetupChange {
   readonly causes: readonly SetupCause[]
+  /** This run's file of decisions. */
+  readonly file: string | undefined
   readonly token: string
 }
 
@@ -52,8 +58,22 @@ export function tokenOf(cause: string, subject: unknown): string {
   return `${cause}-${hashOf(subject).slice(0, 8)}`
 }
 
-export function questionAboutSetup(change: SetupChange): Question {
-  return { text: change.causes.map(describeSetup).join('. '), lines: [acceptance([change])], isAboutClass: true }
+export function questionAboutSetup(change: SetupChange, { submissions }: Decisions & Subject): Question {
+  const has = (kind: SetupCause['kind']) => change.causes.some((cause) => cause.kind === kind)
+  const folder = JSON.stringify(`results-${parse(change.file ?? '2').name}`)
+  const ownFolder = submissions
+    ? { label: 'For another section or a resit, use a second folder of results:', line: `results: ${folder}` }
+    : {
+        label: 'For another section or a resit, name a second folder of results in the command:',
+        line: `--out ${folder}`,
+      }
+  const mayBeOtherClass = has('old steps') || (has('lost decisions') && change.file !== undefined)
+  return {
+    text: change.causes.map(describeSetup).join('. '),
+    lines: [...(mayBeOtherClass ? [ownFolder] : []), acceptance([change])],
+    isAboutClass: true,
+    hidesOthers: has('old download') || has('other worksheet') || has('old worksheet'),
+  }
 }
 
 export function questionAboutMissing(missing: readonly MissingUpload[], decisions: Decisions): Question {
@@ -72,11 +92,12 @@ export function questionsAboutChanges(
 ): (id: string) => Question[] {
   const names = new Map(grades.map(({ id, name }) => [id, name]))
   const shared = new Map<Cause, Question>()
-  for (const cause of ['kit', 'download', 'roster'] as const) {
+  for (const cause of ['kit', 'download', 'roster', 'untimed'] as const) {
     const all = changes.filter((change) => change.cause === cause)
     if (new Set(all.map(({ student }) => student)).size < 2) continue
     const details = all.map((change) => `${names.get(change.student)}: ${describe(change)}`)
-    shared.set(cause, { text: CAUSES[cause], details, lines: [acceptance(all)], isAboutClass: true })
+    const toKeep = cause === 'untimed' ? [joinAnswers(all.map((change) => answerToKeep(change, decisions)))] : []
+    shared.set(cause, { text: CAUSES[cause], details, lines: [...toKeep, acceptance(all)], isAboutClass: true })
   }
   return (id) => {
     const own = changes.filter(({ student }) => student === id)
@@ -84,14 +105,18 @@ export function questionsAboutChanges(
   }
 }
 
-function questionAboutChange(change: Change, decisions: Decisions): Question {
-  const { student, cause, what, lacking } = change
+function answerToKeep({ student, what }: Change, decisions: Decisions): LineToPaste {
   const { upload } = decisions.students?.[student] ?? {}
   const keep =
     'steps' in what
       ? pointsField(what.steps.map(({ step, earlier }) => [step, earlier]))
       : `late_days: ${what.lateDays.earlier}`
-  const lines = [answerAbout(student, 'To keep the earlier grade:', keep, upload), acceptance([change])]
+  return answerAbout(student, 'To keep the earlier grade:', keep, upload)
+}
+
+function questionAboutChange(change: Change, decisions: Decisions): Question {
+  const { cause, lacking } = change
+  const lines = [answerToKeep(change, decisions), acceptance([change])]
   if (cause !== 'sent') return { text: `${describe(change)}. ${CAUSES[cause]}`, lines }
   return {
     text: `${describe(change)}: ${lacking.map((path) => basename(path)).join(', ')} ${CAUSES.sent}`,
@@ -106,10 +131,26 @@ function describeSetup(cause: SetupCause): string {
     case 'lost decisions':
       return (
         `These steps were last graded with the decisions in ${basename(cause.file)}, and this run lacks some of ` +
-        `them (${listSome(cause.lines)}). Name that file again`
+        `them (${listSome(cause.lines)}). If this is the same assignment and class, name that file again`
       )
-    case 'old steps':
-      return `These steps were last graded for the column "${cause.column}". For a new assignment, change the steps`
+    case 'old steps': {
+      const place = cause.column
+        ? `for the column "${cause.column}"`
+        : `with ${basename(cause.file!)} and other uploads`
+      return `These steps were last graded ${place}. For a new assignment, change the steps`
+    }
+    case 'fewer steps':
+      return (
+        `These grades were last made of more steps, and this run lacks ${listSome(cause.steps)}. Name all steps. If ` +
+        'they are under "steps" in the assignment\'s file, --step judges some of them again, and keeps the others'
+      )
+    case 'old worksheet':
+      return `The same worksheet was filled in for ${listSome(cause.steps)}. Export and name this assignment's worksheet`
+    case 'other worksheet':
+      return (
+        'The worksheet has other ids for these students than the download, so it may be that of another assignment. ' +
+        'Export both from the same assignment, and save them under names of their own'
+      )
     case 'old download':
       return (
         `The same uploads were graded for ${cause.steps.join(', ')}, and nobody has begun the new steps. ` +
@@ -135,11 +176,11 @@ function linesToRestore(
   )
 }
 
-function acceptance(changes: readonly Pick<Change, 'token'>[], label = 'To accept the change:'): LineToPaste {
+export function acceptance(changes: readonly Pick<Change, 'token'>[], label = 'To accept the change:'): LineToPaste {
   return { label, line: `accept: [${[...new Set(changes.map(({ token }) => token))].join(', ')}]` }
 }
 
-function listSome(texts: readonly string[]): string {
+export function listSome(texts: readonly string[]): string {
   const more = texts.length > MAX_LISTED ? [`and ${texts.length - MAX_LISTED} more`] : []
   return [...texts.slice(0, MAX_LISTED), ...more].join('; ')
 }

@@ -3,24 +3,19 @@
  * the history has for its assignment.
  *
  * Both sides are counted by today's decisions, so a line that the instructor has edited is never a cause. A newer upload
- * with new code for the step is none either. For any other cause, the grade is held back until the instructor removes the
- * cause, decides the points, or accepts the change. A line `accept` names one change, and never settles a later one.
+ * with new code for the step is none either, unless it has no time and the assignment is over. For any other cause, the
+ * grade is held back until the instructor removes the cause, decides the points, or accepts the change.
+ * A line `accept` names one change, and never settles a later one.
  * `change-questions.ts` words the questions.
  */
+
 import { basename } from 'node:path'
 import type { Fingerprint } from '../intake/fingerprint.ts'
-import { isHidden, visibleIdOf } from '../judge/hidden-tests.ts'
+import { readTime } from '../intake/platform-time.ts'
+import { visibleIdOf } from '../judge/hidden-tests.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
-import {
-  type Cause,
-  type Change,
-  type MissingUpload,
-  questionAboutSetup,
-  questionsAboutChanges,
-  tokenOf,
-} from './change-questions.ts'
-import { findSetupChange } from './changed-setup.ts'
+import { type Cause, type Change, type MissingUpload, questionsAboutChanges, tokenOf } from './change-questions.ts'
 import { finalGrade } from './final-grade.ts'
 import {
   type GradedRun,
@@ -49,12 +44,10 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
   const same = earlier?.steps.length === steps.length ? earlier : undefined
   const isOpen = ({ token }: { readonly token: string }) => !decided.accept?.includes(token)
 
-  // A lost option can explain all other changes, so it is asked first.
-  const setupChange = findSetupChange(history.assignments, earlier, run)
-  if (setupChange && isOpen(setupChange)) {
-    const questions = [questionAboutSetup(setupChange)]
-    return { decisions: { ...decided, held: new Map(grades.map(({ id }) => [id, questions])) }, missing: [] }
-  }
+  const hasLaterAssignment = history.assignments.some(
+    (each) => earlier && each.firstRun > earlier.firstRun && !includesAll([...steps, ...earlier.steps], each.steps),
+  )
+  const isPastDue = same !== undefined && (readTime(decided.due ?? '') ?? Infinity) < Date.now()
 
   const reassigned = findReassigned(earlier?.setup ?? run.setup, run.setup)
   const isReassigned = (id: string) => reassigned.some((line) => line.endsWith(`: ${id}`))
@@ -63,11 +56,15 @@ export function compareWithHistory(history: History, run: GradedRun, decided: De
     .flatMap((grade) => {
       // The grades of other steps may be from another week, so a rise since then says nothing.
       const seen = same?.grades.has(grade.id) ? history.uploads.get(grade.id) : undefined
-      const context = { run, decisions: decided, seen }
+      // The instructor saves an archive on purpose, but a pull changes a clone unnoticed.
+      const isOver =
+        (hasLaterAssignment && includesAll(earlier!.steps, steps)) || (isPastDue && run.inFolders.has(grade.id))
+      const context = { run, decisions: decided, seen, isOver }
       return findWritten(history, earlier, grade.id).flatMap((written) => findChanges(grade, written, context))
     })
   const questionsOf = questionsAboutChanges(changes.filter(isOpen), grades, decided)
-  const decisions = { ...decided, held: new Map(grades.map(({ id }) => [id, questionsOf(id)])) }
+  const held = new Map(grades.map(({ id }) => [id, [...(decided.held?.get(id) ?? []), ...questionsOf(id)]]))
+  const decisions = { ...decided, held }
   const absent = new Map(findAbsent(history, earlier, run).filter(([id]) => !isReassigned(id)))
   const missing = run.students.flatMap(({ id, name }) => {
     const written = absent.get(id)
@@ -109,7 +106,10 @@ function record(
   history.runs++
   const isPart = earlier !== undefined && earlier.steps.length > steps.length && earlier.setup?.file === setup.file
   const partOf = isPart ? (earlier.partOf ?? earlier.steps.join()) : undefined
-  const base = earlier?.steps.length === steps.length ? earlier : { steps, partOf }
+  const base =
+    earlier?.steps.length === steps.length
+      ? earlier
+      : { steps, partOf, firstRun: isPart ? earlier.firstRun : history.runs }
   const assignment: WrittenAssignment = { ...base, grades: new Map(absent) }
   history.assignments = [...history.assignments.filter((each) => each.steps.join() !== steps.join()), assignment]
 
@@ -153,7 +153,10 @@ function findReassigned(before: Setup, now: Setup): string[] {
 }
 
 /** The assignment that has these steps, that they are a part of, or that they add to. A table of several has none. */
-function findEarlier(all: readonly WrittenAssignment[], { steps, setup }: GradedRun): WrittenAssignment | undefined {
+export function findEarlier(
+  all: readonly WrittenAssignment[],
+  { steps, setup }: GradedRun,
+): WrittenAssignment | undefined {
   const wider = all.filter((each) => includesAll(each.steps, steps))
   const exact = wider.find((each) => each.steps.length === steps.length && each.partOf === undefined)
   // Several assignments can share a step.
@@ -167,16 +170,25 @@ interface Context {
   readonly decisions: Decisions
   /** The student's uploads so far. Undefined if the written grade is not from exactly these steps. */
   readonly seen: readonly Fingerprint[] | undefined
+  /** True if new code is likely the work of a later week. */
+  readonly isOver: boolean
 }
 
 /** One for each cause. */
-function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decisions, seen }: Context): Change[] {
+function findChanges(
+  grade: SubmissionGrade,
+  written: WrittenGrade,
+  { run, decisions, seen, isOver }: Context,
+): Change[] {
   const [before, now] = [written.upload, run.uploads.get(grade.id)!]
   const lacking = before.sentAfterwards.filter((name) => !now.sentAfterwards.includes(name))
   const age = compareAge(now, before, seen ?? [])
   // A newer upload under another name takes the place of the only one that there was.
   const isMissing = lacking.length > 0 && (before.all !== before.timed || age <= 0)
-  const slip: Cause | undefined = isMissing ? 'sent' : age < 0 ? 'download' : undefined
+  const [submittedMs, fileNumber] = now.order
+  const hasMovedOn = isOver && !submittedMs && !fileNumber && before.timed !== '' && now.timed !== before.timed
+  const ofUpload = age < 0 ? 'download' : hasMovedOn ? 'untimed' : undefined
+  const slip: Cause | undefined = isMissing ? 'sent' : ofUpload
   const matters = (earlier: number, next: number) => next < earlier || (next > earlier && !!slip && !!seen)
   const hasSameCode = ({ step, code }: KeptStep) => {
     const id = visibleIdOf(step)
@@ -185,7 +197,8 @@ function findChanges(grade: SubmissionGrade, written: WrittenGrade, { run, decis
   const causeOf = (row: KeptStep): Cause | undefined => {
     const step = visibleIdOf(row.step)
     if (hasSameCode(row)) {
-      if (isHidden(row.step) && run.hiddenTests !== written.hiddenTests) return undefined
+      const { hiddenTests } = written
+      if (typeof hiddenTests === 'object' && hiddenTests[row.step] !== run.hiddenTests?.[row.step]) return undefined
       return run.kit === written.kit ? 'same' : 'kit'
     }
     const isUnwritten =

@@ -101,12 +101,14 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   const maxPoints = round(ofSteps.maxPoints + oral.maxPoints)
   const lacksMaximum = maxPoints <= 0 && steps.length > 0 && !isExcused
   const counts = wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0
-  const asked = [
+  const all = [
     ...questionsAbout(grade, decisions, counts),
     ...questionsAboutOldPoints(grade, decisions, steps),
     ...oral.questions,
     ...(lacksMaximum ? [questionAboutMaximum(grade)] : []),
   ]
+  const cause = all.find(({ hidesOthers }) => hidesOthers)
+  const asked = cause ? [cause] : all
   const doubted = stepsInDoubt(grade, decisions).map(({ step }) => step)
   const rowsInDoubt = undecidedSteps(grade, decisions).filter(({ step }) => isListed(step, doubted))
   return {

@@ -29,6 +29,8 @@ export interface GradingOptions extends Omit<JudgingOptions, 'parts'> {
   readonly intakeLimits?: IntakeLimits
   /** The folder with the instructor's own tests, whose steps are among those of `labs`. */
   readonly hidden?: string | undefined
+  /** A hash of these tests for each of their rows. */
+  readonly hiddenTests?: Readonly<Record<string, string>> | undefined
   /** Read anew for each submission unless given. */
   readonly parts?: KitParts
 }
@@ -61,11 +63,12 @@ export async function gradeDelivery(
     if (!work) throw new RejectedSubmission(problem ?? 'there is nothing to grade')
     const submission = takeIn(work, names, options.intakeLimits)
     const keys = new Map(labs.map((lab) => [lab.number, keyOf(lab, submission, options)]))
+    const keyOfRow = (lab: number, row: string) => `${keys.get(lab)}${options.hiddenTests?.[row] ?? ''}`
     const lacksParts = (step: KeptStep) =>
       options.partial?.includes(step.step) && mayHaveRightParts(step) && !step.parts
     let grades: readonly KeptLab[] = onlySteps(
       known,
-      (step, { lab }) => step.key === keys.get(lab) && !lacksParts(step),
+      (step, { lab }) => step.key === keyOfRow(lab, step.step) && !lacksParts(step),
     )
     const graded = (): SubmissionGrade => ({ ...about, status: 'graded', ...sum(grades), labs: grades })
     const done = new Set(grades.flatMap((lab) => lab.steps).map(({ step }) => step))
@@ -76,7 +79,7 @@ export async function gradeDelivery(
         const code = hashOf(filesOf(submission, judged.name))
         // A step from a cluster has its seed already.
         const seed = judged.seed === undefined ? {} : { seed: judged.seed }
-        const steps = judged.steps.map((step) => ({ ...seed, ...step, key: keys.get(judged.lab)!, code }))
+        const steps = judged.steps.map((step) => ({ ...seed, ...step, key: keyOfRow(judged.lab, step.step), code }))
         grades = mergeLab(grades, { ...judged, steps })
         keep(graded())
       }

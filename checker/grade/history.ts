@@ -2,15 +2,20 @@
  * What a folder of results remembers of its assignments: the grades that were written, and the uploads that answers were
  * given for. `falling-grades.ts` and `bind-answers.ts` compare each run with it.
  *
- * An assignment is known by its steps. No path identifies anything, so all files can be copied, moved and renamed.
+ * An assignment is known by its steps. So all files can be moved and renamed: the path of the decisions only helps to
+ * tell an edited file from another one.
  */
+
 import { join } from 'node:path'
+import { UsageError } from '#course/terminal/usage-error.ts'
 import { type Fingerprint, orderOnPlatform } from '../intake/fingerprint.ts'
+import type { Person, Roster } from '../intake/roster.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { withPartialCredit } from './lost-points.ts'
 import { openStore, readStored, writeWhole } from './store.ts'
 
 export interface History {
+  readonly format: number
   /** The number of runs so far. */
   runs: number
   /** The one that was graded last is the last. */
@@ -23,8 +28,41 @@ export interface History {
   readonly attempts: Map<string, Attempt[]>
   /** For each answer that names no upload, the names of the uploads that it has first met. */
   readonly firstMet: Map<string, string[]>
+  /** The names of all who have been in the class, by id. */
+  readonly people: Map<string, string>
+  /** By the key of a gradebook's cell. */
+  readonly cells: Map<string, WrittenCell>
+  /** By student, steps and upload. */
+  readonly lateAnswers: Map<string, LateAnswer>
   /** The steps of the reports that are in the folder. */
   reported?: string
+}
+
+/** A student's cell in the exported gradebook. */
+export interface Cell {
+  /** Stands for the column and the row. Moodle's rows have other ids in each assignment. */
+  readonly key: string
+  /** The id of the student's results, and the student as the gradebook has them. */
+  readonly student: string
+  readonly person: Person
+  readonly text: string
+  readonly maximum: { readonly value: number; readonly isLimit: boolean } | undefined
+}
+
+export interface WrittenCell {
+  /** Those of the latest run, and the time of submission that the worksheet had then. */
+  readonly steps: readonly string[]
+  readonly submitted: string | undefined
+  /** All that the checker has written, because an export can have any of them. */
+  values: readonly number[]
+  /** The value from the platform that the instructor has chosen to keep. */
+  kept?: string
+}
+
+/** What was known about an upload when the instructor was asked for its `late_days`, or first gave them. */
+export interface LateAnswer extends Pick<SubmissionGrade, 'submitted' | 'due' | 'late'> {
+  readonly days: number | undefined
+  readonly deadline: string | undefined
 }
 
 export interface Attempt {
@@ -41,6 +79,8 @@ export interface WrittenAssignment {
   readonly steps: readonly string[]
   /** If only these steps of another assignment were graded again: all its steps, with commas between them. */
   readonly partOf?: string | undefined
+  /** The number of the first run with these steps. */
+  readonly firstRun: number
   setup?: Setup & { readonly run: number }
   readonly grades: Map<string, WrittenGrade>
 }
@@ -59,9 +99,9 @@ export interface Setup {
 
 export interface WrittenGrade {
   readonly run: number
-  /** Hashes of the kit and of the hidden tests. */
+  /** Hashes of the kit, and of the hidden tests by row. Format 1 has a string that says nothing about single rows. */
   readonly kit: string
-  readonly hiddenTests: string
+  readonly hiddenTests: GradedRun['hiddenTests'] | string
   readonly upload: Fingerprint
   /** The paths of the files that were sent afterwards, as the instructor has written them. */
   readonly paths?: readonly string[]
@@ -73,8 +113,19 @@ export interface WrittenGrade {
 }
 
 /** The run that is compared with the history. */
-export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
+export interface GradedRun extends Pick<WrittenGrade, 'kit'> {
+  readonly hiddenTests: Readonly<Record<string, string>> | undefined
   readonly steps: readonly string[]
+  /** The steps, and the rows of their hidden tests. */
+  readonly rows: readonly string[]
+  /** True if an assignment's file decides the submissions and the steps, so that all its lines are meant for this run. */
+  readonly isWhole: boolean
+  /** True if there is such a file, but options name the steps. */
+  readonly hasTypedSteps: boolean
+  readonly roster: Roster | undefined
+  readonly cells: readonly Cell[]
+  /** The ids of the students whose code is in a folder, such as a clone, and not in an archive. */
+  readonly inFolders: ReadonlySet<string>
   readonly setup: Setup
   readonly grades: readonly SubmissionGrade[]
   /** By student. */
@@ -86,14 +137,23 @@ export interface GradedRun extends Pick<WrittenGrade, 'kit' | 'hiddenTests'> {
 }
 
 const FILE = '.history'
+/** Version 1.1 wrote format 1, without this number. */
+const FORMAT = 2
 
 /** Without a folder of results, the history is empty. */
 export function readHistory(folder: string | undefined): History {
   const stored = folder && readStored(join(folder, FILE), parseHistory, 'Check your answers about uploads.')
-  if (stored) return stored
+  if (stored && stored.format > FORMAT) {
+    throw new UsageError(
+      `A newer version of the kit has written ${folder}. Update this kit, and run the command again.`,
+    )
+  }
+  if (stored && stored.format === FORMAT) return stored
   const results = folder ? openStore(folder).readAll() : []
+  const people = new Map(results.filter(({ question }) => !question).map(({ id, name }) => [id, name]))
+  if (stored) return { ...stored, format: FORMAT, people }
   const inherited = new Map(results.map((grade) => [grade.id, inherit(grade)]))
-  return { runs: 0, assignments: [], inherited, uploads: new Map(), attempts: new Map(), firstMet: new Map() }
+  return { ...withMaps({ format: FORMAT, runs: 0, assignments: [] }), inherited, people }
 }
 
 export function writeHistory(folder: string, history: History): void {
@@ -129,14 +189,26 @@ function inherit(grade: SubmissionGrade): WrittenGrade {
 }
 
 function parseHistory(text: string): History {
-  const { runs, assignments, inherited, uploads, attempts, firstMet, reported } = JSON.parse(text) as History
+  const stored = { format: 1, ...JSON.parse(text) } as History
+  // A newer format is refused, and must not be set aside as damaged.
+  return stored.format > FORMAT ? stored : withMaps(stored)
+}
+
+function withMaps(stored: Partial<History> & Pick<History, 'format' | 'runs' | 'assignments'>): History {
   return {
-    runs,
-    assignments: assignments.map((each) => ({ ...each, steps: [...each.steps], grades: new Map(each.grades) })),
-    inherited: new Map(inherited),
-    uploads: new Map(uploads),
-    attempts: new Map(attempts),
-    firstMet: new Map(firstMet),
-    ...(reported !== undefined && { reported }),
+    ...stored,
+    assignments: stored.assignments.map((each) => ({
+      ...each,
+      steps: [...each.steps],
+      firstRun: each.firstRun ?? each.setup?.run ?? 0,
+      grades: new Map(each.grades),
+    })),
+    inherited: new Map(stored.inherited),
+    uploads: new Map(stored.uploads),
+    attempts: new Map(stored.attempts),
+    firstMet: new Map(stored.firstMet),
+    people: new Map(stored.people),
+    cells: new Map(stored.cells),
+    lateAnswers: new Map(stored.lateAnswers),
   }
 }

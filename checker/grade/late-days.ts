@@ -46,6 +46,9 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
   if (late_days !== undefined) return lateBy(late_days)
   // A date alone lasts until its end.
   const due = (decisions.due ?? grade.due)?.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59')
+  if (submitted === undefined && due !== undefined && grade.isNotInWorksheet) {
+    return unknown('The worksheet shows no submission. Download the worksheet again, because the work may be late')
+  }
   if (submitted === undefined || due === undefined) {
     return grade.late ? unknown('Canvas says that it is late') : lateBy(0)
   }

@@ -5,7 +5,7 @@
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
 import type { LineToPaste } from '../shared/decisions.ts'
 
-const ANSWER = /^((students|owners): \{|(also_for|accept|submissions): \[|time_zone: [^\s#])/
+const ANSWER = /^((students|owners): \{|(also_for|accept|submissions): \[|(time_zone|results): [^\s#])/
 const ANCHOR = /[:,[{] *&([^\s,[\]{}]+)/g
 /** Each answer adds to these lists. */
 const GROWING_LISTS = ['also_for', 'accept', 'excused']
@@ -18,6 +18,12 @@ const ABOUT_UPLOAD = ['points', 'late_days', 'confirmed']
 export function answerAbout(student: string, label: string, fields: string, upload?: string): LineToPaste {
   const all = upload === undefined ? fields : `${fields}, upload: ${upload}`
   return { label, line: `students: { ${JSON.stringify(student)}: { ${all} } }` }
+}
+
+/** One line for the answers about several students. */
+export function joinAnswers(answers: readonly LineToPaste[]): LineToPaste {
+  const entries = answers.map(({ line }) => line.slice('students: { '.length, -' }'.length))
+  return { label: answers[0]!.label, line: `students: { ${entries.join(', ')} }` }
 }
 
 /** The field `points` of an answer. */

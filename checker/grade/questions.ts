@@ -8,6 +8,7 @@ import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
 import type { Decisions, Question, ReusedDecision } from '../shared/decisions.ts'
 import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { acceptance } from './change-questions.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
@@ -41,7 +42,7 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
   const nobody = { label: 'To leave it out:', line: `owners: { ${JSON.stringify(id)}: [] }` }
   return [
     ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner, nobody] }] : []),
-    ...reused.map(questionAboutReuse),
+    ...reused.map((each) => questionAboutReuse(each, decisions.reused!)),
     ...questionsAboutLateDays(grade, decisions),
     ...(decisions.held?.get(id) ?? []),
     ...questionsAboutPoints(grade, decisions, counts),
@@ -103,13 +104,24 @@ export function asksAboutNote(questions: readonly string[], step: string): boole
   return questions.some((question) => question.startsWith(`${step} ${PASSED_AT_HOME}`))
 }
 
-function questionAboutReuse({ student, field, isColumn, steps, newSteps }: ReusedDecision): Question {
+function questionAboutReuse(reused: ReusedDecision, all: readonly ReusedDecision[]): Question {
+  const { student, field, isColumn } = reused
+  const alike = all.filter((each) => each.field === field)
+  const steps = [...new Set(alike.flatMap((each) => each.steps))]
+  const newSteps = [...new Set(alike.flatMap((each) => each.newSteps))]
   const past = steps.length > 0 ? `was written for ${steps.join(', ')}` : 'has points already'
   const advice = isColumn
     ? 'Give each assignment its own column on the platform, export again, and name that column'
-    : 'Each assignment needs its own file of decisions. In a copy, change or delete this line'
-  const answer = { label: 'If this is the same assignment:', line: `also_for: ${listOf(newSteps)}` }
-  return { text: `${field} ${past}. ${advice}`, lines: [answer], isAboutClass: student === undefined }
+    : 'If the value is left over from that assignment, change or delete it'
+  return {
+    text: `${field} ${past}. ${advice}`,
+    details: alike.length > 1 ? [`Students: ${alike.map((each) => each.student).join(', ')}`] : [],
+    lines: [
+      ...(isColumn ? [] : [acceptance(alike, 'If you mean the same value again:')]),
+      { label: 'If this is the same assignment:', line: `also_for: ${listOf(newSteps)}` },
+    ],
+    isAboutClass: student === undefined || alike.length > 1,
+  }
 }
 
 function listOf(steps: readonly string[]): string {

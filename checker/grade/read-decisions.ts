@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { decodeText } from '#kit/decode-text.ts'
-import { offsetMsOf, readTime } from '../intake/platform-time.ts'
+import { offsetMsOf, problemOfTime } from '../intake/platform-time.ts'
 import type { Decisions, Subject } from '../shared/decisions.ts'
 import { problemOfMarks } from './oral-marks.ts'
 import { parseWithAnswers } from './pasted-answers.ts'
@@ -30,10 +30,14 @@ export function readDecisions(
     const read = typeof value === 'string' && value.trim() !== '' ? Number(value) : Number.NaN
     return Number.isFinite(read) ? read : fail(where, `must be a number, not "${value}"`)
   }
-  const time: Read = (value, where) =>
-    readTime(String(value)) === undefined
-      ? fail(where, `must be a time such as 2026-01-12T22:15, not "${value}"`)
-      : value
+  const amount: Read = (value, where) =>
+    (number(value, where) as number) < 0 ? fail(where, `must be 0 or more, not ${value}`) : Number(value)
+  const percent: Read = (value, where) =>
+    (amount(value, where) as number) > 100 ? fail(where, `must be from 0 to 100, not ${value}`) : Number(value)
+  const time: Read = (value, where) => {
+    const problem = problemOfTime(String(value))
+    return problem ? fail(where, `must be a time such as 2026-01-12T22:15, not "${value}", which ${problem}`) : value
+  }
   const oneOf =
     (...words: readonly string[]): Read =>
     (value, where) =>
@@ -83,16 +87,20 @@ export function readDecisions(
         (name) => !Object.hasOwn(known, name),
       )
       if (unknown) fail(where, `has no field "${unknown}". Known fields: ${Object.keys(known).join(', ')}`)
-      const given = Object.entries(value as object).filter(([, each]) => each !== '' && each !== null)
+      const given = Object.entries(value as object).filter(
+        ([name, each]) => name === 'steps' || (each !== '' && each !== null),
+      )
       return Object.fromEntries(
         given.map(([name, each]) => [name, known[name]!(each, where === 'the file' ? name : `${where}: ${name}`)]),
       )
     }
-  const byStep: Read = (value, where) =>
-    typeof value === 'string'
-      ? fail(where, `must name each step, as in { "3.1": ${value} }`)
-      : record(number, step)(value, where)
-  const answers = { points: byStep, late_days: number, confirmed: isTrue }
+  const byStep =
+    (read: Read): Read =>
+    (value, where) =>
+      typeof value === 'string'
+        ? fail(where, `must name each step, as in { "3.1": ${value} }`)
+        : record(read, step)(value, where)
+  const answers = { points: byStep(number), late_days: amount, confirmed: isTrue }
   const student = fields({
     ...answers,
     upload: text,
@@ -108,7 +116,7 @@ export function readDecisions(
     roster: text,
     id_column: text,
     repositories: text,
-    steps: texts,
+    steps: (value, where) => texts(value || [], where),
     star_bonus: isTrue,
     hidden_tests: text,
     incidents: texts,
@@ -122,8 +130,8 @@ export function readDecisions(
     time_zone: zone,
     owners: record(ids),
     groups,
-    late: fields({ free_days: number, percent_per_day: number }),
-    weights: byStep,
+    late: fields({ free_days: amount, percent_per_day: percent }),
+    weights: byStep(amount),
     bonus: steps,
     also_for: steps,
     accept: texts,
@@ -145,6 +153,22 @@ function readYaml(file: string): unknown {
   try {
     return parseWithAnswers(text)
   } catch (error) {
-    throw new Error(`${file} is not valid YAML: ${(error as Error).message}`)
+    const { message, mark } = error as Error & { readonly mark?: { readonly line: number } }
+    const advice = adviceOn(text.split('\n'), mark?.line ?? -1)
+    throw new Error(advice ? `${file}, ${advice}` : `${file} is not valid YAML: ${message}`)
   }
+}
+
+/** For the two usual mistakes. @param failed the index of the line at which the parser has stopped */
+function adviceOn(lines: readonly string[], failed: number): string | undefined {
+  if (/"[^"]*\\/.test(lines[failed] ?? '')) {
+    return `line ${failed + 1}: a backslash has a special meaning between double quotes. Write the path with / instead.`
+  }
+  const entry = lines.findIndex((line, at) => {
+    const followsWholeList = /^submissions: *[^\s#]/.test(lines[at - 1] ?? '')
+    return /^ *- /.test(line) && (followsWholeList || (at === failed && /\.(zip|tar|tgz)\b/.test(line)))
+  })
+  if (entry < 0) return undefined
+  const path = lines[entry]!.split(' #')[0]!.trim().slice('- '.length)
+  return `line ${entry + 1}: this path does not fit into the list above it. Replace the line with "submissions: [${path}]", which adds to that list.`
 }

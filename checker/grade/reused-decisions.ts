@@ -3,10 +3,13 @@
  * week, and the gradebook's column would lose last week's points.
  *
  * The folder of results remembers the steps to which each of these values was applied, whatever file it came from. A
- * run with any other step is another assignment, unless the instructor names that step under `also_for`.
+ * run with any other step is another assignment, unless the instructor names that step under `also_for`. A line
+ * `accept` confirms one value for another assignment.
  */
+
 import { basename, join } from 'node:path'
 import type { Decisions, ReusedDecision } from '../shared/decisions.ts'
+import { tokenOf } from './change-questions.ts'
 import { includesAll } from './history.ts'
 import { readStored, writeWhole } from './store.ts'
 
@@ -53,10 +56,16 @@ export function findReused(folder: string, { steps, file, decisions, column }: A
   const latestRuns = applied[runsKey] ?? []
   const isReturn = latestRuns.includes(steps.join())
 
-  const apply = (key: string, before: readonly string[], decision: Omit<ReusedDecision, 'steps' | 'newSteps'>) => {
+  const apply = (
+    key: string,
+    before: readonly string[],
+    decision: Omit<ReusedDecision, 'steps' | 'newSteps' | 'token'>,
+  ) => {
     const newSteps = steps.filter((step) => !before.includes(step) && !decisions.also_for?.includes(step))
     const isSameAssignment = isReturn && before.length > 0 && includesAll(steps, before)
-    if (newSteps.length > 0 && !isSameAssignment) reused.push({ ...decision, steps: before, newSteps })
+    const token = tokenOf('again', [key, steps])
+    const isMeant = isSameAssignment || decisions.accept?.includes(token)
+    if (newSteps.length > 0 && !isMeant) reused.push({ ...decision, steps: before, newSteps, token })
     else applied[key] = [...new Set([...before, ...steps])]
   }
   for (const { value, ...decision } of decisionsOfOneAssignment(decisions)) {

@@ -2,13 +2,16 @@
  * Our solution gets full marks with the instructor's tests and settings. A hidden test that it fails, or that is never
  * run, would change every grade. So these checks come before the first student.
  */
+
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Lab } from '#course/catalog.ts'
+import { type Lab, readCatalog } from '#course/catalog.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { isHidden, visibleIdOf } from '../judge/hidden-tests.ts'
 import type { StepGrade } from '../shared/results.ts'
+import type { Disagreement } from './disagreements.ts'
+import type { GradedRun } from './history.ts'
 import { limitTo, onlySteps } from './merge.ts'
 import { gradeAll, type RunOptions } from './run.ts'
 
@@ -38,10 +41,27 @@ export async function tryHiddenTests(folder: string, run: RunOptions): Promise<s
       ['Our solution does not pass your hidden tests, so nobody was graded.', ...causes].join('\n\n'),
     )
   }
-  return withFolder
-    .flatMap((step) => listFiles(join(folder, step)).map((path) => join(folder, step, path)))
-    .filter((path) => OTHER_TEST_NAME.test(path))
-    .map((path) => `${path} was not run, because its name does not end with .test.ts.`)
+  return listLeftOut(folder, steps).map((path) => `${join(folder, path)} was not run, because of its name or folder.`)
+}
+
+export function findTestsLeftOut(folder: string, { steps, grades }: GradedRun): Disagreement[] {
+  return listLeftOut(folder, steps).map((path) => ({
+    kind: 'tests',
+    text: `Some hidden tests were not run. Each must be in its step's folder, such as ${steps[0]}, and end with .test.ts`,
+    detail: path,
+    label: 'To grade without them:',
+    holds: grades,
+  }))
+}
+
+/** The files that look like tests, and are never run because of their name or their folder. */
+function listLeftOut(folder: string, graded: readonly string[]): string[] {
+  const known = new Set(readCatalog().flatMap((lab) => lab.steps.map(({ id }) => id)))
+  return listFiles(folder, true).filter((path) => {
+    const step = path.split('/')[0]!
+    if (known.has(step)) return graded.includes(step) && OTHER_TEST_NAME.test(path)
+    return path.endsWith('.test.ts') && !path.includes('node_modules/')
+  })
 }
 
 async function judgeSolution(labs: readonly Lab[], run: RunOptions): Promise<StepGrade[]> {

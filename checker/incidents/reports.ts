@@ -36,8 +36,6 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
     ]),
   ])
   const notes = lines.flatMap(({ id, notes }) => notes.map((note) => `  ${id}: ${note}`))
-  for (const { text, details = [] } of answering.withoutRow ?? [])
-    notes.push(`  ${text}: ${details.map(plainLine).join('; ')}`)
   const sandbox = sandboxNote(rows.flatMap(({ grade }) => grade.labs))
   const questions = [
     ...questionsAboutClass(
@@ -46,6 +44,9 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
     ),
     ...rows.flatMap(({ grade, final }) => withAnswers(grade.id, final, answering)),
   ]
+  for (const { text, details = [] } of questions) {
+    if (details.length > 0) notes.push(`  ${text}: ${details.map(plainLine).join('; ')}`)
+  }
   const answers = questions.flatMap(({ lines }) =>
     lines.flatMap(({ label, line }) => [`  ${label}`, `    ${plainText(line)}`]),
   )

@@ -55,12 +55,16 @@ export async function receive(paths: readonly string[], options: Search & Course
   const rivals = isOneStudent ? [] : findRivals(all, options, namesakes)
   const uploads = uploadsByStudent(all, options, new Map([...namesakes, ...rivals]))
 
+  const participants = new Set(roster.filter(({ isParticipant }) => isParticipant).map(({ id }) => id))
   const waiting = [...uploads.values()].flat().filter(({ student }) => student.question)
   const guesses = waiting.map((upload) => ({ upload, fits: mayBelongTo(upload, options) }))
   return [...uploads.values()].map((own) => {
     const team = own.flatMap((upload) => upload.team).filter(({ question }) => !question)
     const unassigned = guesses.flatMap(({ upload, fits }) => (team.some(fits) ? upload : []))
-    const delivery = putTogether(own, unassigned, options)
+    const whole = putTogether(own, unassigned, options)
+    const lacksTime =
+      participants.has(whole.student.id) && !whole.student.submitted && own.some(({ owner }) => isFromMoodle(owner))
+    const delivery: Delivery = lacksTime ? { ...whole, student: { ...whole.student, isNotInWorksheet: true } } : whole
     const others = stored.filter(({ id, path, question }) => path === delivery.source && !question && !uploads.has(id))
     const remarks = [
       ...new Set(own.flatMap(({ remark }) => remark ?? [])),

@@ -28,6 +28,8 @@ export interface Search {
   readonly steps?: readonly string[] | undefined
   /** An empty folder for unpacked archives. It must exist until the submissions have been read. */
   readonly scratch: string
+  /** The folder of results, which is not a submission even if it lies among them. */
+  readonly results?: string | undefined
   /** The name of the assignment, if the folder of its repositories does not tell it. */
   readonly assignment?: string | undefined
 }
@@ -103,12 +105,14 @@ interface PlaceToSearch extends Place {
 class Finder {
   readonly #labs: readonly Lab[]
   readonly #scratch: string
+  readonly #results: string | undefined
   readonly #wantsHandIns: boolean
 
-  constructor({ labs, scratch, wantsHandIns = false }: Search) {
+  constructor({ labs, scratch, results, wantsHandIns = false }: Search) {
     this.#wantsHandIns = wantsHandIns
     this.#labs = labs
     this.#scratch = scratch
+    this.#results = results
   }
 
   /** What cannot be read costs only the submission that it belongs to. */
@@ -141,6 +145,7 @@ class Finder {
 
     const entries = readdirSync(path, { withFileTypes: true })
       .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules' && !isJunk(name))
+      .filter(({ name }) => join(path, name) !== this.#results)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
     if (listFolder(path).length === 0) return nothing(place, 'it is empty')
     const isArchive = (name: string) => {

@@ -86,6 +86,25 @@ export function readTime(text: string): number | undefined {
   return times.size === 1 ? [...times][0] : readEnglish(`${text} UTC`)
 }
 
+/** For a time that a person has typed: `Date` turns February 30 into March 2, and words that we do not know are skipped. */
+export function problemOfTime(text: string): string | undefined {
+  if (readTime(text) === undefined) return 'cannot be read, or is ambiguous'
+  const zone = zoneIn(text)
+  if (!zone && /[\d ](AoE|[A-Z]{2,4}T|(UTC|GMT)[+-]\d+|[A-Z][a-z]+\/\w+)\)?$/.test(text)) {
+    return 'has a zone that belongs under time_zone'
+  }
+  const local = zone ? text.trim().slice(0, -zone.length).trim() : text
+  const date = new Date(readTime(local.replace(/\b24:00|(?<=T)24:00/, '23:59')) ?? readTime(text)!)
+  const numbers =
+    withLatinDigits(local)
+      .replace(/\d\d?[:.]\d\d(:\d\d)?/g, '')
+      .match(/\d+/g) ?? []
+  const hasOverflown = date.getUTCDate() <= 3 && numbers.some((number) => ['29', '30', '31'].includes(number))
+  const weekday = /^[a-z]+day\b/i.exec(text)?.[0].toLowerCase()
+  const hasOtherWeekday = weekday !== undefined && weekday !== wordsOf('en').days[date.getUTCDay()]
+  return hasOverflown || hasOtherWeekday ? 'is not in the calendar' : undefined
+}
+
 function readEnglish(text: string): number | undefined {
   return valid(Date.parse(text.replace(/^\w+day, /, '').replace(/(\d{4}), /, '$1 ')))
 }

@@ -5,6 +5,7 @@
  * headers. An archive with an absolute path or with `..` in a path is refused. A link or a device becomes a broken
  * link, so that intake refuses only this submission, and not a whole class.
  */
+
 import {
   closeSync,
   createReadStream,
@@ -24,12 +25,14 @@ import { extract } from 'tar-stream'
 import { type Entry, openPromise, validateFileName } from 'yauzl'
 import { NOTE_FILE } from '#course/passes/pass-note.ts'
 import { symlinkOrPlaceholder, withAllowedCharacters } from '#kit/system/files.mjs'
-import { isJunk } from '#kit/system/junk-files.ts'
+import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
+import { canvasReadings } from './owners.ts'
 import { MAX_RECORD_BYTES, RECORD_NAME } from './submitted-record.ts'
 import { RejectedSubmission } from './take-in.ts'
 
+const MAX_NAME_BYTES = 255
 const OF_TOOLS = /(^|\/)(node_modules|\.git)(\/|$)/
 /** Besides the work itself: archives, and files that name the owner. */
 const WANTED = [ARCHIVE, /(^|\/)(student\.txt|submission_metadata\.yml)$|_(text|link)\.html$|_attempt_[\d-]+\.txt$/i]
@@ -76,6 +79,7 @@ export async function unpack(
     if (kind === 'rar' || kind === '7z') throw new RejectedSubmission(`a ${kind} archive cannot be read: hand in a zip`)
     if (kind === 'zip') await unpackZip(archive, target)
     else await unpackTar(archive, kind, target)
+    target.markUploadsWithoutCode()
   } catch (error) {
     if (error instanceof RejectedSubmission) throw error
     throw new RejectedSubmission(`the archive cannot be unpacked: ${(error as Error).message}`)
@@ -151,6 +155,8 @@ class Target {
   readonly #wanted: readonly RegExp[]
   /** The paths of the unpacked files, with the last part in lower case. */
   readonly #written = new Set<string>()
+  /** The names of the skipped files, by folder. */
+  readonly #skipped = new Map<string, Set<string>>()
   readonly allowance: Allowance
 
   constructor(folder: string, allowance: Allowance, work: RegExp) {
@@ -175,6 +181,23 @@ class Target {
     if (isIgnored(path)) return
     mkdirSync(dirname(place), { recursive: true })
     writeFileSync(join(dirname(place), OTHER_FILES), '')
+    this.#skipped.set(dirname(place), (this.#skipped.get(dirname(place)) ?? new Set<string>()).add(basename(place)))
+  }
+
+  /** Canvas has no folder for each student, so only its file's name shows a student who has handed in only a PDF. */
+  markUploadsWithoutCode(): void {
+    const idOf = (name: string) => canvasReadings(name)[0]?.owners[0]?.id
+    for (const [folder, names] of this.#skipped) {
+      const ids = new Set(listFolder(folder).flatMap((name) => idOf(name) ?? []))
+      // Without other such names, this is not a download, and `IMG_2026_03_01.png` names nobody.
+      if (ids.size === 0) continue
+      for (const name of names) {
+        const id = idOf(name)
+        if (id === undefined || ids.has(id) || Buffer.byteLength(name) > MAX_NAME_BYTES) continue
+        writeFileSync(join(folder, name), 'not unpacked', { flag: 'wx' })
+        ids.add(id)
+      }
+    }
   }
 
   async deadLink(path: string): Promise<void> {

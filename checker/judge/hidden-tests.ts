@@ -65,11 +65,16 @@ export function hiddenTestsOf(lab: string): string | undefined {
   return existsSync(folder) ? folder : undefined
 }
 
-/** Other tests grade anew. */
-export function hashOfHidden(folder: string): string {
+/** A hash of all files in a step's folder, and in the folders of other steps that they refer to. */
+export function hashOfHidden(folder: string, row: string): string {
   const hash = createHash('sha256')
-  for (const path of listFiles(folder, true)) {
-    if (path.endsWith('.ts')) hash.update(`${path}\0${readFileSync(join(folder, path), 'utf8')}\0`)
+  const steps = new Set([visibleIdOf(row)])
+  for (const step of steps) {
+    for (const path of listFiles(join(folder, step), true)) {
+      const content = readFileSync(join(folder, step, path))
+      hash.update(`${step}/${path}\0${content.length}\0`).update(content)
+      for (const [, other] of content.toString().matchAll(/\.\.\/(\d+\.\d+)\//g)) steps.add(other!)
+    }
   }
   return hash.digest('hex')
 }

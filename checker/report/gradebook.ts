@@ -1,12 +1,14 @@
 /** Points for the gradebook: into the platform's own export, which it then takes back, or as a table of our own. */
 
 import { type FinalGrade, type FinalStep, totalOf } from '../grade/final-grade.ts'
+import type { Cell } from '../grade/history.ts'
 import { type Progress, progressOf } from '../grade/lesson-progress.ts'
 import type { FilledColumn } from '../grade/reused-decisions.ts'
 import { round } from '../grade/weights.ts'
 import { columnsOf, isBlackboardTitle, named, numberIn, withoutGrouping } from '../intake/columns.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
 import { plainTitle, readTable, type Table, writeTable } from '../intake/spreadsheet.ts'
+import type { Student } from '../shared/submission.ts'
 import type { ClassRow } from './class-page.ts'
 import { matchRows } from './gradebook-rows.ts'
 import { plainLine } from './plain-text.ts'
@@ -82,12 +84,14 @@ export interface FilledGradebook {
  * export.
  *
  * @param column the title of the one for the points, if the export leaves a doubt or has several assignments
+ * @param kept the values that take the place of the points, by student
  */
 export function fillGradebook(
   file: string,
   rows: readonly ClassRow[],
   column?: string,
   roster: Roster = [],
+  kept: ReadonlyMap<string, string> = new Map(),
 ): FilledGradebook {
   const table = readTable(file)
   const { index, title, isNew, maximum } = explainedBy(file, () => targetIn(table, column))
@@ -103,18 +107,15 @@ export function fillGradebook(
     const name = nameOf(match.person)
     const row = byId.get(match.id)
     const old = (cells[index] ?? '').trim()
-    const isExcused = EXCUSED.test(old) || row?.final.isExcused
+    const isExcused = isExcusedIn(old) || row?.final.isExcused
     if (isExcused || !row || !hasGrade(row)) {
       const list = isExcused ? excused : withoutPoints
       list.push(name)
       return undefined
     }
-    const { points: earned, maxPoints } = row.final
-    const scaled = maximum === undefined ? earned : (earned * maximum.value) / maxPoints
-    // Moodle skips what is more, and says nothing.
-    const isAbove = maximum?.isLimit === true && scaled > maximum.value
-    if (isAbove) aboveMaximum.push(name)
-    const value = Math.round((isAbove ? maximum.value : scaled) * 100) / 100
+    if (kept.has(row.grade.id)) return kept.get(row.grade.id)
+    if (maximum?.isLimit && row.final.points > row.final.maxPoints) aboveMaximum.push(name)
+    const value = pointsInCell(row.final, maximum)
     if ((numberIn(old) ?? value) !== value) changed.push(`${name} (${old}, now ${value})`)
     return maximum?.hasComma ? String(value).replace('.', ',') : String(value)
   })
@@ -123,6 +124,32 @@ export function fillGradebook(
   const withoutRow = unplaced.map(createNamer(grades))
   const text = table.withColumn(index, points, title)
   return { text, title, isNew, withoutPoints, withoutRow, aboveMaximum, excused, changed }
+}
+
+export function isExcusedIn(cell: string): boolean {
+  return EXCUSED.test(cell)
+}
+
+export function pointsInCell({ points, maxPoints }: FinalGrade, maximum: Cell['maximum']): number {
+  if (!maximum) return round(points)
+  const scaled = (points * maximum.value) / maxPoints
+  // Moodle skips what is more, and says nothing.
+  return round(maximum.isLimit ? Math.min(scaled, maximum.value) : scaled)
+}
+
+/** The cells that `fillGradebook` would fill, as the export has them. */
+export function readCells(file: string, students: readonly Student[], column?: string, roster: Roster = []): Cell[] {
+  const table = readTable(file)
+  const { index, title, maximum } = explainedBy(file, () => targetIn(table, column))
+  return matchRows(table, students, roster).flatMap((match, at) => {
+    if (match?.id === undefined) return []
+    const key = JSON.stringify([nameOfColumn(title), match.person.id])
+    return { key, student: match.id, person: match.person, text: (table.rows[at]![index] ?? '').trim(), maximum }
+  })
+}
+
+function nameOfColumn(title: string): string {
+  return title.replace(/ \(\d+\)$| \[.*/, '')
 }
 
 /**
@@ -136,7 +163,7 @@ export function columnToFill(file: string, column: string | undefined): FilledCo
   const hasPoints = table.rows.some((cells) => !isPointsPossible(cells) && numberIn(cells[index] ?? '') !== undefined)
   if (platform === 'Moodle' || (!platform && !hasPoints && column !== undefined)) return undefined
   return {
-    name: title.replace(/ \(\d+\)$| \[.*/, ''),
+    name: nameOfColumn(title),
     isNew,
     isDefault: column === undefined,
     hasPoints,

@@ -79,7 +79,7 @@ export function writeReports(
     if (!current.has(name.toLowerCase())) rmSync(join(folder, name), { force: true })
   }
 
-  const filled = gradebook ? fillGradebook(gradebook, rows, column, roster) : undefined
+  const filled = gradebook ? fillGradebook(gradebook, rows, column, roster, decisions?.keptCells) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
   const groups = groupCopies(copies.filter(({ isCheckpoint, isCommon }) => !isCheckpoint && !isCommon))
   const common = copies.filter(({ isCommon }) => isCommon)
@@ -103,15 +103,13 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
   const namesOf = (isMeant: (row: ClassRow) => boolean) => rows.filter(isMeant).map(({ grade }) => nameOf(grade))
   const ids = new Set(students.map(({ id }) => id))
   const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id) && !missing.some((each) => each.id === id)
-  const hasNoTime = ({ grade: { id, submitted, entry }, grade }: ClassRow) => {
+  const hasNoTime = ({ grade: { id, submitted, entry }, grade, final }: ClassRow) => {
+    if (final.questions.length > 0) return false
     const own = decisions.students?.[id]
     // Canvas has no times, but marks late submissions.
     const isFromCanvas = entry !== undefined && !isFromMoodle(grade)
     return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas && !grade.late
   }
-  const hasNoDue = ({ grade: { id, submitted, due } }: ClassRow) =>
-    Boolean(decisions.late?.percent_per_day && submitted) &&
-    (decisions.due ?? due ?? decisions.students?.[id]?.late_days) === undefined
   const owned = Object.keys(decisions.owners ?? {})
   const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
   const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
@@ -134,7 +132,10 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
       roster.length > 0 ? [] : earlier.filter(isAbsent).map(nameOf),
     ),
     ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
-    ...sentence('No deadline is known, so "late" deducts nothing. Add "due" to your decisions for', namesOf(hasNoDue)),
+    ...sentence(
+      'The gradebook keeps its own points, which the reports do not show, for',
+      namesOf(({ grade }) => decisions.keptCells?.has(grade.id) === true),
+    ),
     ...sentence('Left out by your decisions', leftOut),
     ...sentence(
       'These ids differ only in case, so their reports overwrite each other on macOS and Windows. Rename one submission',

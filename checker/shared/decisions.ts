@@ -39,10 +39,12 @@ export interface Decisions {
   readonly groups?: readonly (readonly string[])[] | undefined
   /** Steps that belong to this assignment, although earlier runs applied these decisions only to others. */
   readonly also_for?: readonly string[]
-  /** Changes of grades that the instructor has seen: see `grade/falling-grades.ts`. */
+  /** The codes of the changes and disagreements that the instructor has seen: see `grade/change-questions.ts`. */
   readonly accept?: readonly string[]
   /** Not in the file: the questions about such changes, by student. */
   readonly held?: ReadonlyMap<string, readonly Question[]>
+  /** Not in the file: the gradebook's own points that the instructor keeps, by student. */
+  readonly keptCells?: ReadonlyMap<string, string>
   /** Not in the file: those of its decisions that belong to another assignment. */
   readonly reused?: readonly ReusedDecision[]
   /** The results of hidden tests that students see. Default: `count`. */
@@ -85,6 +87,8 @@ export interface Question {
   readonly lines: readonly LineToPaste[]
   /** True if it is asked once, for all students whose grades it holds back. */
   readonly isAboutClass?: boolean
+  /** True if its cause also raises other questions, whose answers would be wrong. Those wait until it is settled. */
+  readonly hidesOthers?: boolean
   /** What such a question means for each of them. */
   readonly details?: readonly string[]
 }
@@ -99,6 +103,8 @@ export interface ReusedDecision {
   readonly steps: readonly string[]
   /** The steps of this run that are not among them. */
   readonly newSteps: readonly string[]
+  /** The code under `accept` that says that the same value is meant again. */
+  readonly token: string
 }
 
 /** The results that a student sees: nothing, the number of passed tests, or the complete failures. */

@@ -23,6 +23,8 @@ export interface Student extends Owner {
   readonly due?: string
   /** The time of the upload's newest file, if that is clearly after the time in Moodle's worksheet. */
   readonly changedAfterwards?: string
+  /** True if the upload is from Moodle, and the worksheet has no time for it. */
+  readonly isNotInWorksheet?: true
   /** True if the id is from the submission itself. It must never replace the submission of another student. */
   readonly claimed?: true
   /** The reason why the roster has no match. */

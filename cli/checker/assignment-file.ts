@@ -3,7 +3,7 @@
  * between the two. Paths in an assignment's file start at its folder.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { decodeText } from '#kit/decode-text.ts'
 import { yamlText } from '#kit/yaml.ts'
@@ -31,6 +31,8 @@ export const OPTION_OF = {
 
 const FIELDS = Object.keys(OPTION_OF) as (keyof Subject)[]
 const PATHS: readonly (keyof Subject)[] = ['submissions', 'roster', 'hidden_tests', 'gradebook', 'results']
+/** The folder for all of the instructor's files, which Git ignores. */
+const PRIVATE = 'private'
 const YAML = /\.ya?ml$/i
 
 /**
@@ -39,7 +41,8 @@ const YAML = /\.ya?ml$/i
  * @param decisions the file that the flags name, which may have such fields, too
  */
 export function withAssignmentFile(flags: Flags, decisions: string | undefined): Flags {
-  const named = flags.submissions.find((path) => isAssignmentFile(path, flags.submissions.length === 1))
+  const [named, second] = flags.submissions.filter((path) => isAssignmentFile(path, flags.submissions.length === 1))
+  if (second) throw new UsageError(`${named} and ${second} are two assignments. Run the command once for each.`)
   const file = named ?? decisions
   if (named && !existsSync(named)) throw new UsageError(`There is no file ${named}.`)
   if (file === undefined || !existsSync(file)) return flags
@@ -72,16 +75,21 @@ export function withAssignmentFile(flags: Flags, decisions: string | undefined):
 
 /** The file that stands for this command, with the advice to save it. */
 export function describeAsFile(flags: Flags, decisions: string | undefined, program: string): string {
+  const folder = existsSync(PRIVATE) ? `${PRIVATE}/` : ''
+  const fromFile = (path: string) =>
+    folder && !isAbsolute(path) ? relative(folder, path).replaceAll(sep, '/') || '.' : path
   const options = { ...flags, step: [...flags.lab, ...flags.step] }
-  const fields = FIELDS.flatMap((field) => {
+  const fields = FIELDS.flatMap((field): [string, unknown][] => {
     const value = options[OPTION_OF[field]]
     if (!isGiven(value)) return []
-    return [[field, Array.isArray(value) && field !== 'submissions' ? value.join(',') : value]]
+    if (field === 'submissions') return [[field, flags.submissions.map(fromFile)]]
+    if (PATHS.includes(field)) return [[field, fromFile(String(value))]]
+    return [[field, Array.isArray(value) ? value.join(',') : value]]
   })
   const decided = decisions && existsSync(decisions) ? decodeText(readFileSync(decisions)) : ''
   let number = 1
-  while (existsSync(`assignment-${number}.yaml`)) number++
-  const name = `assignment-${number}.yaml`
+  while (existsSync(`${folder}assignment-${number}.yaml`)) number++
+  const name = `${folder}assignment-${number}.yaml`
   const advice = `Save the following lines as ${name}. Then "${program} ${name}" is the whole command:`
   return `${advice}\n\n${yamlText(Object.fromEntries(fields))}${decided.replace(/^---\s*$/m, '')}`
 }
@@ -94,7 +102,8 @@ function isAssignmentFile(path: string, isAlone: boolean): boolean {
 
 function readSubject(file: string): Subject {
   try {
-    return readDecisions(file)
+    const { steps, ...others } = readDecisions(file)
+    return steps?.length ? { ...others, steps } : others
   } catch (error) {
     throw new UsageError((error as Error).message)
   }

@@ -48,7 +48,9 @@ export function readFlags(args: string[]): Flags {
   const typed = { ...parsed.values, submissions: parsed.positionals, inFile: [] }
   const values = withAssignmentFile(typed, decisionsFile(typed))
   if (values.submissions.length === 0) {
-    throw new UsageError("Name the submissions to grade, or an assignment's file: npm run checker -- week-1.yaml")
+    throw new UsageError(
+      "Name the submissions to grade, or an assignment's file: npm run checker -- private/week-1.yaml",
+    )
   }
   if (!FORMATS[values.format]) throw new UsageError(`--format must be one of ${Object.keys(FORMATS).join(', ')}`)
   if (values.gradebook && !values.out) throw new UsageError('--gradebook needs --out DIR for the filled copy')

@@ -29,7 +29,7 @@ import {
   type Week,
   withNewUpload,
 } from './story.fixture.ts'
-import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.fixture.ts'
+import { downloadOf, type Files, gradebookOf, pack, timeOf, type Upload, uploadsOf } from './uploads.fixture.ts'
 
 // These take most of a run's time, and decide nothing about these grades.
 vi.mock('../../../checker/intake/deep-files.ts', () => ({
@@ -100,6 +100,36 @@ interface Assignment {
 
 type Variation = LaterRun | 'names the files in another order'
 
+/** No story earns this value. */
+const BY_HAND = '1.23'
+const TYPING_ERRORS: Partial<Record<Variation, (line: string) => string>> = {
+  "mistypes Ida's id": (line) => line.replace('{ "103": { excused', '{ “103”: { excused'),
+  'mistypes the step of a decision': (line) => line.replace('["3.4"]', '["3"]'),
+  'gives too many points': (line) => line.replace(/^late:/, 'students: { "104": { points: { "3.4": 50 } } }\n$&'),
+  "types last year's deadline": (line) => line.replace('due: 2026', 'due: 2025'),
+  'deletes the deadline': (line) => line.replace(/^due: .*/, ''),
+}
+
+function exportOf({ told, number, decisions }: Assignment, uploads: readonly Upload[], variation?: Variation): string {
+  const cellOf = (id: string, week = number) => {
+    if (week !== number) return ''
+    if (variation === "changes Ida's grade by hand") return id === '103' ? BY_HAND : ''
+    const percent = truePercent(
+      told,
+      number,
+      PEOPLE.findIndex((person) => person.id === id),
+    )
+    const points = (percent * Number(told.maximum.replace(',', ''))) / 100
+    return variation === 'exports our grades, rounded' ? points.toFixed(1) : ''
+  }
+  const listed = uploads.filter(({ person }) => variation !== 'has a worksheet without Ida' || person.first !== 'Ida')
+  const text = gradebookOf(told.platform, listed, told.maximum, cellOf)
+  // A roster that lacks the ids under `groups` or `owners` is refused.
+  const isOther =
+    variation === "has another week's worksheet" && !decisions.some((line) => /^(groups|owners)/.test(line))
+  return isOther ? text.replaceAll('Participant 1', 'Participant 9') : text
+}
+
 /** The teacher knows the story, and pastes the printed answer that is true. */
 function answersAbout(student: number, { told, number }: Assignment): string[] {
   const { id, first } = PEOPLE[student]!
@@ -116,7 +146,8 @@ function answersAbout(student: number, { told, number }: Assignment): string[] {
   })
 }
 
-function download({ told, number }: Assignment, variation?: Variation) {
+function download(assignment: Assignment, variation?: Variation) {
+  const { told, number } = assignment
   const order = <Item>(items: Item[]) => (variation === 'names the files in another order' ? items.toReversed() : items)
   const dueDay = 10 + 7 * number
   const week = told.weeks[number]!
@@ -135,13 +166,15 @@ function download({ told, number }: Assignment, variation?: Variation) {
   const all = put(`week-${number}/submissions.zip`, pack(files, '', timeOf(dueDay + 9, 12)))
   return {
     paths: order([all, ...(variation === 'forgets the mail' ? [] : mails)]),
-    gradebook: put('export.csv', gradebookOf(told.platform, onPlatform, told.maximum)),
+    gradebook: put('export.csv', exportOf(assignment, onPlatform, variation)),
   }
 }
 
 /** Returns each student's percentage in the gradebook, which is undefined if the cell is empty. */
 async function grade(assignment: Assignment, variation?: Variation): Promise<(number | undefined)[]> {
-  const { told, number, file, decisions } = assignment
+  const { told, number, file } = assignment
+  const decisions = assignment.decisions.map((line) => (variation && TYPING_ERRORS[variation]?.(line)) ?? line)
+  const steps = stepsOf(number).slice(0, variation === 'names fewer steps' ? 1 : 2)
   const { paths, gradebook } = download(assignment, variation)
   const column = told.platform === 'Moodle' ? '' : `Grade ${variation === "names last week's column" ? 0 : number}`
   const hasHiddenTests = told.weeks[number]!.hasHiddenTests && variation !== 'forgets the hidden tests'
@@ -151,7 +184,7 @@ async function grade(assignment: Assignment, variation?: Variation): Promise<(nu
   if (told.command === "the assignment's file" && !/forgets the (decisions|hidden)/.test(variation ?? '')) {
     const subject = [
       `submissions: ${JSON.stringify(paths.map((path) => relative(place, path)))}`,
-      `steps: ${stepsOf(number).join(', ')}`,
+      `steps: ${steps.join(', ')}`,
       `gradebook: export.csv\ncolumn: ${column}\nhidden_tests: ${hasHiddenTests ? 'hidden' : ''}`,
     ]
     await run(put(file, [...subject, ...decisions].join('\n')), ...oneStep)
@@ -166,12 +199,14 @@ async function grade(assignment: Assignment, variation?: Variation): Promise<(nu
       await run(...paths, ...options.slice(column ? 2 : 0), '--roster', gradebook, ...oneStep)
       expect(printed).not.toContain('accept: [')
     }
-    await run(...paths, ...options, '--gradebook', gradebook, '--step', stepsOf(number).join())
+    await run(...paths, ...options, '--gradebook', gradebook, '--step', steps.join())
   }
   const { columns, rows } = readTable(join(place, 'results/gradebook.csv'))
   const at = columns.findIndex((title) => title.startsWith(column || 'Grade'))
   const maximum = Number(told.maximum.replace(',', ''))
-  return rows.slice(-PEOPLE.length).map((cells) => (cells[at] ? (100 * Number(cells[at])) / maximum : undefined))
+  return rows
+    .slice(-PEOPLE.length)
+    .map((cells) => (cells[at] && cells[at] !== BY_HAND ? (100 * Number(cells[at])) / maximum : undefined))
 }
 
 /** @param mayAsk whether a student's grade may be held back */
@@ -202,6 +237,14 @@ async function answerAll(first: Assignment, firstCells: readonly (number | undef
   return assignment
 }
 
+/** Max has broken the first step since, or has repaired it. His grade for that week must not follow. */
+async function pullLaterWork(firstWeek: Assignment): Promise<void> {
+  const [week] = firstWeek.told.weeks
+  const newUpload: Week['newUpload'] = [passes(week, 3, 0) ? 'wrong' : 'right', 'right']
+  const told = withNewUpload({ ...firstWeek.told, weeks: [{ ...week, newUpload }] }, 0)
+  expectTrue(firstWeek, await grade({ ...firstWeek, told }), (student) => student === 3)
+}
+
 async function gradeWeek(told: Story, number: number, lastWeek: Assignment | undefined): Promise<Assignment> {
   const week = told.weeks[number]!
   const own = { told, number, file: `week-${number}.yaml`, decisions: decisionsOf(week, 10 + 7 * number) }
@@ -222,9 +265,18 @@ async function gradeWeek(told: Story, number: number, lastWeek: Assignment | und
       renameSync(place, `${place}-2026`)
       place = `${place}-2026`
     }
+    // Two answers with different points are refused.
+    if (later === 'gives too many points' && settled.decisions.some((line) => line.includes('"104": { points')))
+      continue
+    if (later === "pulls Max's later work into the first week") {
+      if (lastWeek && told.platform === 'none') await pullLaterWork(lastWeek)
+      continue
+    }
     const again = later === 'grades the first week again' ? (lastWeek ?? settled) : settled
     const laterCells = await grade(again, later)
     expectTrue(again, laterCells, () => !HARMLESS_RUNS.some((harmless) => harmless === later))
+    if (later === "changes Ida's grade by hand") expect(laterCells[2], printed).toBeUndefined()
+    if (later === 'exports our grades, rounded') expect(printed).not.toContain('In doubt')
     if (later === "loses Ida's uploads") expect(printed).toContain('accept: [missing-')
     if (later === "names last week's column" && number > 0 && told.platform !== 'Moodle') {
       expect(laterCells, printed).toEqual(PEOPLE.map(() => undefined))
@@ -237,7 +289,8 @@ async function gradeWeek(told: Story, number: number, lastWeek: Assignment | und
     const hasAnswers = settled.decisions.some((line) => line.includes('"104"'))
     settled = { ...settled, told: withNewUpload(told, number) }
     const newCells = await grade(settled)
-    expectTrue(settled, newCells, (student) => student === 3 && (!isPlain || hasAnswers))
+    const areAllLate = PEOPLE.every((_, student) => daysLate(told.platform, settled.told.weeks[number]!, student) > 0)
+    expectTrue(settled, newCells, (student) => areAllLate || (student === 3 && (!isPlain || hasAnswers)))
     settled = await answerAll(settled, newCells)
   }
   return settled

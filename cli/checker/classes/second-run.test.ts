@@ -3,6 +3,8 @@
  *
  * @module-tag slow
  */
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import {
   existsSync,
   mkdirSync,
@@ -15,9 +17,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { commandLine } from '#kit/system/processes.ts'
 import { readTable } from '../../../checker/intake/spreadsheet.ts'
 import { main } from '../../checker.ts'
+import { IGNORED_FOR_GRADING } from '../../edition/texts.ts'
 import { STAND_INS } from './judge.fixture.ts'
 import { STEPS } from './story.fixture.ts'
 import { type Files, gradebookOf, pack, timeOf } from './uploads.fixture.ts'
@@ -85,6 +89,25 @@ function answer(label: string): string {
   return lines[at + 1]!.trim()
 }
 
+function restoreResults(release: string): void {
+  const folder = JSON.parse(readFileSync(new URL(`./results-${release}.fixture.json`, import.meta.url), 'utf8'))
+  for (const [name, content] of Object.entries(folder)) {
+    put(`results/${name}`, JSON.stringify(content).replaceAll('/course', process.cwd()))
+  }
+  standIns = { ...STAND_INS, kit: 'new' }
+}
+
+const exportCells = (cells: Record<string, string>) =>
+  put(
+    'export.csv',
+    gradebookOf('Canvas', [], '100', (id) => cells[id] ?? ''),
+  )
+const writtenCells = () =>
+  readTable('results/gradebook.csv')
+    .rows.slice(1, 3)
+    .map((cells) => cells[5])
+const questions = () => printed.match(/^ +\? .*/gm) ?? []
+
 describe("an assignment's file", () => {
   it('is printed by a first run, and works from any folder', async () => {
     annAndBob(WRONG, 1)
@@ -106,6 +129,13 @@ describe("an assignment's file", () => {
     ['week.yaml export.csv', FILE, 'Add export.csv under "submissions" there'],
     ['week.yaml', LATE, 'week.yaml names no submissions'],
     ['weak.yaml', FILE, 'There is no file weak.yaml'],
+    ['week.yaml ./week.yaml', FILE, 'are two assignments'],
+    ['week.yaml', `${FILE}due: 2026-02-30`, 'is not in the calendar'],
+    ['week.yaml', `${FILE}due: Monday, 1 March 2026, 23:59`, 'is not in the calendar'],
+    ['week.yaml', `${FILE}due: Sunday, 1 March 2026, 23:59 AoE`, 'belongs under time_zone'],
+    ['week.yaml', `${FILE}late: { percent_per_day: -10 }`, 'must be 0 or more'],
+    ['week.yaml', 'submissions: "C:\\Users\\all.zip"', 'line 1: a backslash'],
+    ['week.yaml', 'submissions: [all.zip]\n  - 102.zip', 'Replace the line with "submissions: [102.zip]"'],
   ])('refuses "%s" with the cause, before anything is written', async (command, file, cause) => {
     annAndBob(RIGHT, 1)
     put('week.yaml', file)
@@ -378,10 +408,7 @@ describe('a folder of version 1.0.0', () => {
     download({ 'leeann_LATE_101_1_labs.zip': labs(RIGHT), 'raybob_102_2_labs.zip': labs(WRONG) })
     put('102.zip', labs({ 'filters/ports.ts': '// right' }, 2))
     put('week.yaml', `due: 2026-01-01\n${LATE}\nstudents: { "101": { late_days: 2, extra: 1 } }`)
-    const folder = JSON.parse(readFileSync(new URL('./results-9e4acb12.fixture.json', import.meta.url), 'utf8'))
-    for (const [name, content] of Object.entries(folder))
-      put(`results/${name}`, JSON.stringify(content).replaceAll('/course', process.cwd()))
-    standIns = { ...STAND_INS, kit: 'new' }
+    restoreResults('9e4acb12')
   })
 
   it('continues with the same grades', async () => {
@@ -401,6 +428,221 @@ describe('a folder of version 1.0.0', () => {
     download({ 'leeann_101_8_labs.zip': labs(codeOf('3.1'), 8) })
     expect(await run(`all.zip ${command.replace('3.3,3.4', '3.1')}`)).toEqual({ 101: '?' })
   })
+})
+
+describe('a folder of version 1.1.0', () => {
+  const file = `${FILE}hidden_tests: hidden\nstudents: { "101": { extra: 1 } }`
+  beforeEach(() => {
+    annAndBob(WRONG, 1)
+    put('hidden/3.4/more.test.ts', '')
+    put('week.yaml', file)
+    restoreResults('ab5af62c')
+  })
+
+  it('continues with the same grades, and is refused once a newer kit has written it', async () => {
+    exportCells({ 101: '55.00', 102: '50.00' })
+    expect(await run()).toEqual({ 101: '11', 102: '10' })
+    put('results/.history', read('results/.history').replace('"format":2', '"format":3'))
+    await expect(run()).rejects.toThrow('A newer version of the kit')
+  })
+
+  it('asks once about fewer steps, and once about unexplained cells', async () => {
+    put('week.yaml', file.replace('3.3, 3.4', '3.4'))
+    await run()
+    expect(questions()).toEqual([expect.stringContaining('this run lacks 3.3')])
+    put('week.yaml', file)
+    exportCells({ 101: '20', 102: '30' })
+    await run()
+    expect(questions()).toHaveLength(1)
+    add(answer('To replace them'))
+    await run()
+    expect(writtenCells()).toEqual(['55', '50'])
+  })
+})
+
+describe('inputs that disagree', () => {
+  const DUE = `${LATE}\ndue: 2026-01-01`
+  const ON_MOODLE = FILE.replace('column: Grade 0', '')
+  const worksheet = (...times: string[]) =>
+    [
+      'Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission)',
+      ...times.map(
+        (time, at) => `Participant ${101 + at},${['Ann Lee', 'Bob Ray', 'Ida Krug'][at]},Submitted,,100,${time}`,
+      ),
+    ].join('\n')
+  const TIMES = ['2026-01-01T10:00', '2026-01-02T10:00']
+  const fromMoodle = (sheet = worksheet(...TIMES)) => {
+    download({
+      'Ann Lee_101_assignsubmission_file/a.zip': labs(RIGHT),
+      'Bob Ray_102_assignsubmission_file/a.zip': labs(RIGHT),
+    })
+    put('export.csv', sheet)
+  }
+
+  it.each([
+    ['students: { “102”: { extra: 1 } }', 'Bob Ray has the id "102"'],
+    ['students: { "120": { extra: 1 } }', 'nobody in the class has the id 120'],
+    ['students: { "102": { points: { "3.3": 80 } } }', 'more than its maximum'],
+    ['students: { "102": { points: { "3.5": 1 } } }', '3.5 is not in this assignment'],
+    ['students: { "102": { points: { "3.3": 1 }, excused: ["3.3"] } }', 'but is excused'],
+    ['students: { "102": { late_days: 2 } }', 'Late days cost nothing'],
+    ['weights: { "3.5": 2 }', '3.5 is not in this assignment'],
+    ['partial: ["3"]', 'is a whole lab'],
+    ['owners: { "bob fixed": "102" }', 'no graded upload has the name'],
+    ['hidden_tests: hidden', '3-3/a.test.ts'],
+    [LATE, 'No deadline is known'],
+    [DUE.replace('2026', '2025'), 'makes 2 of 2 students late'],
+    [DUE.replace('2026', '2027'), 'over half a year'],
+    [`${DUE}\nroster: own.csv`, 'only the times of the roster count'],
+  ])('raise one question, which its answer settles: %j', async (line, cause) => {
+    fromMoodle()
+    put('hidden/3-3/a.test.ts', '')
+    put('own.csv', 'id,name\n101,Ann Lee\n102,Bob Ray')
+    put('week.yaml', ON_MOODLE + line)
+    expect([(await run())[102], questions().length, printed]).toEqual(['?', 1, expect.stringContaining(cause)])
+    add(/accept: .*/.exec(printed)![0])
+    expect(Object.values(await run())).not.toContain('?')
+  })
+
+  it.each([
+    ['shows no submission', worksheet(TIMES[0]!, '-')],
+    ['lacks the times', worksheet('-', '-')],
+    ['has other ids', worksheet(...TIMES).replaceAll('Participant 1', 'Participant 2')],
+    ['shows uploads that the download lacks', worksheet(...TIMES, TIMES[0]!)],
+  ])('raise one question if the worksheet %s', async (cause, sheet) => {
+    fromMoodle(sheet)
+    put('week.yaml', ON_MOODLE + DUE)
+    await run()
+    expect(questions()).toEqual([expect.stringContaining(cause)])
+    fromMoodle()
+    expect(await run()).toEqual({ 101: '15', 102: '13.5' })
+  })
+
+  it('include fewer steps than before, but not the same --step as always', async () => {
+    fromMoodle()
+    put('week.yaml', ON_MOODLE.replace('steps: 3.3, 3.4', ''))
+    for (const _ of [1, 2]) expect(await run('week.yaml --step 3.3,3.4')).toEqual({ 101: '15', 102: '15' })
+    for (const _ of [1, 2]) expect(await run('week.yaml --step 3.4 --only 102')).toEqual({ 101: '?', 102: '?' })
+    add(answer('To accept the change'))
+    for (const _ of [1, 2]) expect(await run('week.yaml --step 3.4')).toEqual({ 101: '5', 102: '5' })
+  })
+
+  it('include a cell that was changed by hand, but not a rounded earlier grade', async () => {
+    annAndBob(WRONG, 1)
+    put('week.yaml', FILE)
+    await run()
+    annAndBob(RIGHT, 2)
+    exportCells({ 101: '33.30', 102: '90' })
+    expect(await run()).toEqual({ 101: '15', 102: '?' })
+    add(answer("To keep the gradebook's points"))
+    for (const cell of ['90', '33.33', '']) {
+      exportCells({ 102: cell })
+      await run()
+      expect([writtenCells(), questions()]).toEqual([['100', '90'], []])
+    }
+  })
+
+  it('include points in the cell of an excused student', async () => {
+    annAndBob(RIGHT, 1)
+    exportCells({ 102: '0' })
+    put('week.yaml', `${FILE}students: { "102": { excused: ["3.3", "3.4"] } }`)
+    await run()
+    expect(questions()).toEqual([expect.stringContaining('whom you have excused')])
+  })
+
+  it('include late days for an upload that is no longer late', async () => {
+    download({ 'leeann_LATE_101_1_labs.zip': labs(RIGHT) })
+    put('week.yaml', FILE + LATE)
+    await run()
+    add(answer('with your number of days'))
+    download({ 'leeann_101_1_labs.zip': labs(RIGHT) })
+    for (const _ of [1, 2]) expect(await run()).toEqual({ 101: '?' })
+    add(answer('To keep it'))
+    expect(await run()).toEqual({ 101: '13.5' })
+  })
+
+  it('include code without a time that changes after the next assignment', async () => {
+    download({ '101.zip': labs(RIGHT), '102.zip': labs(WRONG) })
+    put('week.yaml', FILE)
+    put('next.yaml', FILE.replace('3.3, 3.4', '3.1').replace('Grade 0', 'Grade 1'))
+    await run()
+    download({ '101.zip': labs({ ...WRONG, ...codeOf('3.1') }, 8), '102.zip': labs(RIGHT, 8) })
+    await run('next.yaml')
+    expect([await run(), questions().length]).toEqual([{ 101: '?', 102: '?' }, 1])
+    add(answer('To keep the earlier grade'))
+    expect(await run()).toEqual({ 101: '15', 102: '5' })
+  })
+})
+
+it('confirms the same oral marks again, and still guards the column', async () => {
+  const marks = 'oral: 10\nstudents: { "101": { oral: 8 }, "102": { oral: 8 } }'
+  annAndBob(RIGHT, 1)
+  put('first.yaml', FILE.replace('3.3, 3.4', '3.3') + marks)
+  put('week.yaml', FILE.replace('3.3, 3.4', '3.4') + marks)
+  await run('first.yaml')
+  await run()
+  add(answer('the same value again'))
+  await run()
+  expect(questions()).toEqual([expect.stringContaining('The column "Grade 0"')])
+  put('week.yaml', read('week.yaml').replace('Grade 0', 'Grade 1'))
+  expect(await run()).toEqual({ 101: '13', 102: '13' })
+})
+
+it('offers a second folder of results for a resit', async () => {
+  annAndBob(WRONG, 1)
+  put('week.yaml', FILE)
+  await run()
+  put('resit/raybob_102_9_labs.zip', labs(RIGHT, 9))
+  put('resit.yaml', FILE.replace('all.zip', 'resit'))
+  await run('resit.yaml')
+  add(`    ${answer('a second folder of results')}`, 'resit.yaml')
+  expect([await run('resit.yaml', 'results-resit'), await run()]).toEqual([{ 102: '15' }, { 101: '5', 102: '5' }])
+})
+
+it("judges hidden tests again if a file of their step changes, but not for another step's", async () => {
+  annAndBob(RIGHT, 1)
+  put('week.yaml', `${FILE}hidden_tests: hidden`)
+  for (const step of ['3.3', '3.4']) put(`hidden/${step}/a.test.ts`, '')
+  await run()
+  const judge = vi.fn(STAND_INS.judgeSubmission)
+  standIns = { ...STAND_INS, judgeSubmission: judge }
+  put('hidden/3.4/cases.json', '[]')
+  put('hidden/3.5/a.test.ts', '')
+  await run()
+  expect(judge.mock.calls.flatMap(([, [lab]]) => lab!.steps.map(({ id }) => id))).toEqual(['3.4h', '3.4h', '3.4h'])
+})
+
+it('refuses a second run in the same folder, until the first is killed', async () => {
+  annAndBob(RIGHT, 1)
+  put('week.yaml', FILE)
+  const other = spawn(process.execPath, ['-e', 'console.log(); process.stdin.resume()'])
+  onTestFinished(() => void other.kill())
+  await once(other.stdout, 'data')
+  put(`results/.running-${other.pid}`, commandLine(other.pid!))
+  await expect(run()).rejects.toThrow('Another run')
+  other.kill('SIGKILL')
+  await once(other, 'exit')
+  expect(await run()).toEqual({ 101: '15', 102: '15' })
+})
+
+it('says what Git would take, until the files are in the private folder', async () => {
+  execFileSync('git', ['init', '-q'])
+  annAndBob(RIGHT, 1)
+  put('week.yaml', FILE)
+  await run()
+  expect(printed).toContain('not for students: week.yaml; export.csv; all.zip. Move')
+  expect(read(join(home, '.gitignore'))).toContain(IGNORED_FOR_GRADING)
+  put('.gitignore', IGNORED_FOR_GRADING)
+  mkdirSync('private')
+  for (const name of ['week.yaml', 'export.csv', 'all.zip', 'results']) renameSync(name, `private/${name}`)
+  expect(await run('private/week.yaml', 'private/results')).toEqual({ 101: '15', 102: '15' })
+  expect(printed).not.toContain('Git would')
+})
+
+it('names a PDF that is all that a student has uploaded to Canvas', async () => {
+  download({ 'leeann_101_1_labs.zip': labs(RIGHT), 'raybob_102_2_report.pdf': '%PDF' })
+  await run(`all.zip ${FLAGS}`)
+  expect(printed).toMatch(/Ray, Bob +rejected: .*report\.pdf/)
 })
 
 describe('late days', () => {

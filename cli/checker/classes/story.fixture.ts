@@ -45,6 +45,7 @@ export const HARMLESS_RUNS = [
   'grades one step again',
   'grades the first week again',
   'gets the same code from Ida, late',
+  'exports our grades, rounded',
 ] as const
 /** After one of these, a grade may be held back. */
 const SLIPS = [
@@ -54,6 +55,16 @@ const SLIPS = [
   'takes an earlier download',
   "loses Ida's uploads",
   "names last week's column",
+  'names fewer steps',
+  "changes Ida's grade by hand",
+  'has a worksheet without Ida',
+  "has another week's worksheet",
+  "mistypes Ida's id",
+  'mistypes the step of a decision',
+  'gives too many points',
+  "types last year's deadline",
+  'deletes the deadline',
+  "pulls Max's later work into the first week",
 ] as const
 export type LaterRun = (typeof HARMLESS_RUNS)[number] | (typeof SLIPS)[number]
 
@@ -159,6 +170,8 @@ export function needsNoQuestion({ platform, weeks, secondDecisions }: Story, num
   const week = weeks[number]!
   const { event } = workOf(week, student)
   if (number > 0 && secondDecisions !== 'a new file') return false
+  // The deadline may be wrong if all are late.
+  if (PEOPLE.every((_, each) => daysLate(platform, week, each) > 0)) return false
   // Canvas does not say how late a submission is.
   if (platform === 'Canvas' && daysLate(platform, week, student) > 0) return false
   // Partners may each write a helper of the same name.

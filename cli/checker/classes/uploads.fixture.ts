@@ -158,24 +158,29 @@ export function downloadOf(platform: Platform, uploads: readonly Upload[], dueDa
 const METADATA = 'submission_metadata.yml'
 
 /** The platform's export, which is also the roster. Those who have no gradebook of their own use that of Canvas. */
-export function gradebookOf(platform: Platform, uploads: readonly Upload[], maximum: string): string {
+export function gradebookOf(
+  platform: Platform,
+  uploads: readonly Upload[],
+  maximum: string,
+  cellOf: (id: string, week?: number) => string = () => '',
+): string {
   const table = (header: string, row: (person: Person) => string) => [header, ...PEOPLE.map(row), ''].join('\n')
   if (platform === 'Moodle') {
     return table(
       'Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission)',
       ({ id, first, last }) =>
-        `Participant ${id},${first} ${last},Submitted,,"${maximum}",${lastTimeOf(id, uploads) ?? '-'}`,
+        `Participant ${id},${first} ${last},Submitted,${cellOf(id)},"${maximum}",${lastTimeOf(id, uploads) ?? '-'}`,
     )
   }
   if (platform === 'Blackboard') {
     return table(
       `Last Name,First Name,Username,Student ID,${[0, 1].map((week) => `"Grade ${week} [Total Pts: ${maximum} Score] |7${week}"`)}`,
-      ({ id, first, last }) => `${last},${first},${id},s${id},,`,
+      ({ id, first, last }) => `${last},${first},${id},s${id},${cellOf(id, 0)},${cellOf(id, 1)}`,
     )
   }
   return table(
     `Student,ID,SIS User ID,SIS Login ID,Section,Grade 0 (51),Grade 1 (52)\n    Points Possible,,,,,"${maximum}","${maximum}"`,
-    ({ id, first, last }) => `"${last}, ${first}",${id},s${id},u${id},A,,`,
+    ({ id, first, last }) => `"${last}, ${first}",${id},s${id},u${id},A,${cellOf(id, 0)},${cellOf(id, 1)}`,
   )
 }
 
