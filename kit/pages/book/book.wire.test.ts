@@ -141,6 +141,16 @@ describeWith(['chromium'], 'the book', () => {
     expect(await countVisible('#all-answers:not(:checked)')).toBe(1)
   })
 
+  it('updates the switch of a page that comes from the back-forward cache', async () => {
+    await open('read-4.1.html')
+    // That cache is off in the test's browser, so the test sends its events.
+    await page.evaluate(`dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }))
+      localStorage.setItem('kit.book.answers', 'open')
+      dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true }))`)
+    expect(await countVisible('#all-answers:checked')).toBe(1)
+    expect(await countVisible('article details:not(.aside, [open])')).toBe(0)
+  })
+
   it('closes the contents when the window becomes too narrow for their column', async () => {
     await open('read-4.3.html')
     expect(await countVisible('#contents[open]')).toBe(1)

@@ -224,6 +224,8 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.waitForSelector('.cm-content')
     await editor.run()
     await editor.waitForText('.report', /Fault in\s*SchedulingQueue\.retryLater/)
+    // A paragraph wraps in a narrow pane, where preformatted text would be clipped.
+    expect((await editor.texts('.report dd > p')).join()).toContain('or a helper of yours that it calls')
     await page.reload()
     await editor.waitForText('#hint', 'for SchedulingQueue.retryLater')
     await page.evaluate(`localStorage.removeItem('kit.file.${path}')`)

@@ -14,6 +14,16 @@ export function offerAnswers(): void {
   // The link that follows a pass opens the answers of that step alone.
   toggle.checked = read(KEY) === 'open' || new URLSearchParams(location.search).has('answers')
   showAnswers()
+  // After Back, a browser may show the page as it was left, although the switch has been moved on another page since.
+  let settingWhenLeft: string | undefined
+  addEventListener('pagehide', () => {
+    settingWhenLeft = read(KEY)
+  })
+  addEventListener('pageshow', ({ persisted }) => {
+    if (!persisted || read(KEY) === settingWhenLeft) return
+    toggle.checked = read(KEY) === 'open'
+    showAnswers()
+  })
   toggle.addEventListener('change', () => {
     write(KEY, toggle.checked ? 'open' : undefined)
     showAnswers()
