@@ -57,12 +57,21 @@ export function solutionWithOwnFields(code: LabCode, file: string): string {
       const isNamedAlike = lacking.length === 1 || `#${lastName(state)}` === name
       return isSharedAlike && isNamedAlike && stateIn(own).get(state) === stateIn(ours).get(field)
     })
-    if (alike.length !== 1) continue
-    const { start, end, code: declaration } = passagesIn(text).find(({ symbol }) => lastName(symbol) === name)!
-    const getter = `get ${name}() { return ${alike[0]} ??= ${declaration.split('=')[1]} }`
-    text = `${text.slice(0, start)}${getter} set ${name}(value) { ${alike[0]} = value }${text.slice(end)}`
+    if (alike.length === 1 && stateIn(ours).get(field)) text = withForwardedField(text, name, alike[0]!)
   }
   return text
+}
+
+/** Replaces a field by a getter and a setter, which use the target instead. */
+function withForwardedField(text: string, name: string, target: string): string {
+  const { start, end, code } = passagesIn(text).find(({ symbol }) => lastName(symbol) === name)!
+  const members = [
+    `get ${name}() { return ${target} ??= ${code.split('=').at(-1)} }`,
+    `set ${name}(value) { ${target} = value }`,
+    // The parser of the pages refuses a private name that is not declared.
+    target.includes('#') ? `${lastName(target)};` : '',
+  ]
+  return text.slice(0, start) + members.join(' ') + text.slice(end)
 }
 
 /** The declaration of this symbol, and those in the same file that it uses, directly or through each other. */
