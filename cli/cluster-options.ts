@@ -9,7 +9,7 @@ import { ALL_SMALL, isAllSmall, SMALL_CLUSTER, type SmallLabs } from '#cluster/s
 import { oneOf, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { parseMine } from '#loading/component-sources.ts'
 
-export interface UpFlags extends Omit<BootOptions, 'apiServerPort' | 'base'> {
+export interface UpFlags extends Omit<BootOptions, 'apiServerPort' | 'base' | 'onStarted'> {
   readonly port?: number
   readonly detach?: boolean
 }
@@ -26,6 +26,7 @@ export function readUpFlags(args: string[]): UpFlags {
       nodes: { type: 'string', default: '2' },
       'etcd-members': { type: 'string' },
       mine: { type: 'string' },
+      watch: { type: 'boolean' },
       runtime: { type: 'string', default: 'docker' },
       port: { type: 'string' },
       'etcd-endpoints': { type: 'string' },
@@ -43,6 +44,7 @@ export function readUpFlags(args: string[]): UpFlags {
   })
   if (values.trace && values['in-process']) throw new UsageError('--in-process cannot be used with --trace.')
   parseMine(values.mine)
+  if (values.watch) checkWatch(values)
   const small = values.small === undefined ? undefined : smallLabs(values.small)
   if (small) checkSmall(small, values)
   const ifGiven = <T>(text: string | undefined, read: (text: string) => T) =>
@@ -53,6 +55,7 @@ export function readUpFlags(args: string[]): UpFlags {
     nodes: wholeNumber('--nodes', values.nodes, 1, 9),
     etcdMembers: ifGiven(values['etcd-members'], memberCount),
     mine: values.mine,
+    watch: values.watch,
     runtime: oneOf('--runtime', values.runtime, ['docker', 'fake']),
     port: ifGiven(values.port, (text) => wholeNumber('--port', text, 1, 65_535)),
     etcdEndpoints: ifGiven(values['etcd-endpoints'], endpoints),
@@ -67,6 +70,18 @@ export function readUpFlags(args: string[]): UpFlags {
     detach: values.detach,
     trace: values.trace,
     inProcess: values['in-process'],
+  }
+}
+
+function checkWatch(values: Readonly<Record<string, string | boolean | undefined>>): void {
+  if (!values.mine) {
+    throw new UsageError('--watch loads your code when you save it, so name your labs: npm start -- --mine 3 --watch')
+  }
+  if (values.detach) {
+    throw new UsageError('--watch cannot be used with --detach: it needs this terminal to show what your code does.')
+  }
+  if (values['in-process']) {
+    throw new UsageError('--watch cannot be used with --in-process: it loads your code by restarting single processes.')
   }
 }
 

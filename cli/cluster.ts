@@ -7,6 +7,9 @@
  * `down [--delete-data]`: stops the cluster, and cleans up after a crash. Its objects, certificates and logs are kept,
  * unless you add --delete-data.
  *
+ * `restore [COPY]`: gives a stopped cluster the objects that it had before your code of lab 1 or 2 ran. Without a name,
+ * it takes the newest copy. The present data is set aside.
+ *
  * `clean NAME`: removes a Docker volume or network that was left behind when you deleted a cluster's folder. "npm run
  * doctor" lists them.
  *
@@ -25,6 +28,8 @@
  *
  * `start COMPONENT`: starts a component that you have stopped.
  *
+ * `load`: under --watch, loads your code of lab 1 or 2 although it fails its tests.
+ *
  * `open SERVICE[:PORT] [-n NAMESPACE] [--port PORT]`: shows a Service in your browser, through the rules of a node's
  * proxy. --port is the port on this machine; the default is a free one.
  *
@@ -36,16 +41,18 @@
  * `run COMPONENT`: runs one component in this terminal, and connects it to the cluster that you name with --kubeconfig.
  * With --mine 3, it runs your code of that lab. Add --help for its flags.
  */
+
 import { parseArgs } from 'node:util'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { usualCluster } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { kill, logs, start, stop } from './cluster/components.ts'
+import { kill, load, logs, start, stop } from './cluster/components.ts'
 import { adopt, clean, down } from './cluster/down.ts'
 import { open } from './cluster/open.ts'
 import { explain, journey } from './cluster/pods.ts'
+import { restore } from './cluster/restore.ts'
 import { runComponent } from './cluster/run-component.ts'
 import { kubeconfig, status } from './cluster/status.ts'
 
@@ -62,6 +69,7 @@ const OPTIONS = {
 interface Subcommand {
   /** What must follow its name. */
   readonly operand?: string
+  readonly isOperandOptional?: boolean
   /** What the user may have meant if the operand is missing. */
   readonly advice?: string
   /** Besides `--name`. */
@@ -72,6 +80,7 @@ interface Subcommand {
 /** `up` is a command of its own, and `run` passes its flags on. */
 const SUBCOMMANDS = new Map<string, Subcommand>([
   ['down', { options: ['delete-data'], run: down }],
+  ['restore', { operand: 'copy', isOperandOptional: true, run: restore }],
   ['clean', { operand: 'volume or network', run: (_flags, name) => clean(name) }],
   ['adopt', { operand: 'volume', run: adopt }],
   ['status', { options: ['json'], run: status }],
@@ -80,6 +89,7 @@ const SUBCOMMANDS = new Map<string, Subcommand>([
   ['kill', { operand: 'component', run: (flags, component) => kill(component, flags) }],
   ['stop', { operand: 'component', advice: 'To stop the whole cluster, use "down".', run: stop }],
   ['start', { operand: 'component', advice: 'To start the whole cluster, use "up".', run: start }],
+  ['load', { run: load }],
   ['open', { operand: 'Service', options: ['namespace', 'port'], run: (flags, service) => open(service, flags) }],
   ['explain', { operand: 'pod', options: ['namespace'], run: (flags, pod) => explain(pod, flags) }],
   ['journey', { operand: 'pod', options: ['namespace', 'output'], run: (flags, pod) => journey(pod, flags) }],
@@ -113,7 +123,8 @@ async function runSubcommand(name: string, args: string[]): Promise<void> {
   const { flags, given, positionals } = readFlags(args)
   const wrong = given.find((option) => option !== 'name' && !options.includes(option))
   if (wrong) throw new UsageError(`"${name}" has no option --${wrong}.`)
-  if (positionals.length !== (operand ? 1 : 0)) {
+  const isLeftOut = subcommand.isOperandOptional && positionals.length === 0
+  if (positionals.length !== (operand ? 1 : 0) && !isLeftOut) {
     throw new UsageError(
       operand
         ? `"${name}" needs one ${operand}. ${advice}`.trim()

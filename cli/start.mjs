@@ -61,7 +61,19 @@ const commands = {
 /** People wait for these every day. Others run some TypeScript by its path, or the learner's. */
 const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'solution', 'guide', 'site', 'checker']
 /** Of `cluster`: the other subcommands do run such TypeScript. */
-const COMPILED_SUBCOMMANDS = ['down', 'clean', 'status', 'kubeconfig', 'logs', 'kill', 'stop', 'start', 'open']
+const COMPILED_SUBCOMMANDS = [
+  'down',
+  'clean',
+  'status',
+  'kubeconfig',
+  'logs',
+  'kill',
+  'stop',
+  'start',
+  'open',
+  'load',
+  'restore',
+]
 /** They need labs to work on, which the installed package does not have. */
 const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */

@@ -9,6 +9,9 @@
  *
  * `--mine LABS`: the labs whose components run your code instead of the solution: "3", "1,4" or "all".
  *
+ * `--watch`: with --mine, load your code into the running cluster whenever you save it. This terminal then shows what
+ * your code prints, and the results of its tests.
+ *
  * `--small`: start the small cluster, which consists of the simple components that the lessons build. Add --mine to run
  * your versions of them. This cluster is named "small", and keeps its data separately.
  *
@@ -48,7 +51,6 @@ import { clusterDirectory, createDirectories, nameFlag } from '#cluster/data/clu
 import { runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
-import { ownSteps } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { isUsageError } from '#course/terminal/usage-error.ts'
@@ -56,8 +58,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
-import { explainThrown, failureOf, findingsOf, type StartupResult, sayHowToUse } from './up/messages.ts'
-import { followOwnErrors } from './up/own-errors.ts'
+import { explainThrown, failureOf, findingsOf, ownCodeLines, type StartupResult, sayHowToUse } from './up/messages.ts'
 
 const FOLLOW_EVERY_MS = 200
 
@@ -82,7 +83,6 @@ async function up(flags: UpFlags): Promise<number> {
   }
   // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
   claimDirectory(clusterDirectory(flags.name), isAllSmall(flags.small))
-  for (const line of ownSteps(flags.mine, (lab) => flags.small?.includes(lab) ?? false)) console.log(line)
   return flags.detach ? bootDetached(flags) : bootHere(flags)
 }
 
@@ -91,11 +91,10 @@ async function bootHere(flags: UpFlags): Promise<number> {
   // With --detach, another process needs them.
   const { createCluster } = await import('#cluster/boot/boot.ts')
   const { bootWithProgress } = await import('./up/progress.ts')
-  const cluster = createCluster({ ...flags, apiServerPort: flags.port })
+  const onStarted = flags.mine ? (await import('./own-code/show-own-code.ts')).showOwnCode(flags) : undefined
+  const cluster = createCluster({ ...flags, apiServerPort: flags.port, onStarted })
   const interruption = stopOnSignal(cluster)
   const starter = starterOf(interruption)
-  // Already during the boot, which such an error may hold up for minutes.
-  if (flags.mine) setInterval(followOwnErrors(cluster.directory, console.error), FOLLOW_EVERY_MS).unref()
   let failure: string | undefined
   let findings: Omit<StartupResult, 'tookMs'> = { limits: [], faults: [] }
   try {
@@ -105,7 +104,8 @@ async function bootHere(flags: UpFlags): Promise<number> {
       interruption.exitCode.then(() => undefined),
     ])
     if (result?.ready) findings = findingsOf(result)
-    else if (result) failure = failureOf(cluster.directory, result)
+    else if (result)
+      failure = [...ownCodeLines(cluster.directory, flags, true), failureOf(cluster.directory, result)].join('\n')
   } catch (error) {
     failure = explainThrown(error)
   }

@@ -8,6 +8,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
+
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
@@ -30,6 +31,7 @@ import { writeFiles } from '#kit/system/file-tree.ts'
 import { isAlive } from '#kit/system/processes.ts'
 import type { SubmissionGrade } from '../checker/shared/results.ts'
 import { createLearnersCopy, leaveJunkFiles } from './testing/learners-copy.ts'
+import { watchedCluster } from './testing/watched-cluster.ts'
 
 const SCHEDULER = 'labs/03-scheduler/src/small-scheduler.ts'
 const QUEUE = 'labs/03-scheduler/src/queue.ts'
@@ -52,11 +54,14 @@ afterAll(() => {
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 
+function environment(): NodeJS.ProcessEnv {
+  // `down` looks for containers, and must leave those of the machine's engine alone.
+  return { ...outsideOfTests(), TMPDIR, NO_COLOR: '1', DOCKER_HOST: `unix://${join(root, 'no-engine')}` }
+}
+
 /** As `npm run` starts a command. */
 function start(...args: string[]) {
-  // `down` looks for containers, and must leave those of the machine's engine alone.
-  const env = { ...outsideOfTests(), TMPDIR, NO_COLOR: '1', DOCKER_HOST: `unix://${join(root, 'no-engine')}` }
-  const child = spawn(process.execPath, ['cli/start.mjs', ...args], { cwd: root, env })
+  const child = spawn(process.execPath, ['cli/start.mjs', ...args], { cwd: root, env: environment() })
   let stdout = ''
   let output = ''
   child.stdout.on('data', (text) => (stdout += text))
@@ -182,6 +187,15 @@ it('starts the small cluster, and cleans up after its supervisor was killed', as
   await expect.poll(() => isAlive(supervisorPid)).toBe(false)
   await cluster('down').endsWith(0)
   await expect.poll(() => Object.values(components).filter(({ pid }) => isAlive(pid!))).toEqual([])
+})
+
+it('loads a saved file into the small cluster, and tests it', { tags: 'not-sampled', timeout: 600_000 }, async () => {
+  const cluster = watchedCluster(root, 'watched', environment())
+  onTestFinished(async () => void (await cluster.command('down', '--delete-data')))
+  await cluster.start('--small', '--mine', '3', '--runtime', 'fake', '--nodes', '1')
+  cluster.saveWithLine(SCHEDULER, 'runScheduler', "console.log('my scheduler')")
+  await cluster.says(/kube-scheduler \| my scheduler/)
+  expect(await cluster.says(/Step 3\.13 /)).toMatch(/kube-scheduler runs your new code.*Step 3\.13 passes/s)
 })
 
 it('grades two submissions, of which one hangs', { timeout: GRADING_TIMEOUT_MS }, async () => {

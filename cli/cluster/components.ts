@@ -1,9 +1,13 @@
-/** `npm run cluster -- logs`, `kill`, `stop` and `start`: the subcommands about one component. */
+/** `npm run cluster -- logs`, `kill`, `stop`, `start` and `load`: the subcommands about components. */
+
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
-import { noSuchComponent } from '#cluster/processes/running-state.ts'
+import { askToLoad } from '#cluster/processes/control-socket.ts'
+import { noSuchComponent, runningState } from '#cluster/processes/running-state.ts'
 import { readPart } from '#cluster/readiness/boot-journal.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
+import { readCodeStatus } from '../own-code/code-status.ts'
 
 const FOLLOWED_LINES = 100
 const FOLLOW_EVERY_MS = 200
@@ -52,6 +56,18 @@ export async function stop({ name }: { name: string }, component: string): Promi
 export async function start({ name }: { name: string }, component: string): Promise<void> {
   const { startComponent } = await loadOperations()
   console.log(await startComponent(clusterDirectory(name), component))
+}
+
+export async function load({ name }: { name: string }): Promise<void> {
+  const directory = clusterDirectory(name)
+  const state = await runningState(directory)
+  if (!state?.watch) throw new UsageError(`The cluster "${name}" is not running with --watch, so nothing was loaded.`)
+  const isCurrent = readCodeStatus(directory, state).every(({ newerFiles }) => newerFiles.length === 0)
+  if (!(await askToLoad(state.controlSocket))) {
+    throw new Error('The process that manages the cluster does not answer. A new start also loads your newest code.')
+  }
+  if (isCurrent) console.log('The components that run have your newest code already.')
+  else console.log('Your code is being loaded without its tests. The terminal of npm start shows the result.')
 }
 
 /** They bring the bundler, which other subcommands do not need. */

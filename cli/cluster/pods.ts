@@ -1,11 +1,14 @@
 /** `npm run cluster -- explain` and `journey`: the subcommands about one pod. */
+
 import { writeFileSync } from 'node:fs'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { registerHook } from '#loading/hook.mjs'
+import { describeCodeStatus, readCodeStatus } from '../own-code/code-status.ts'
 import { checkApiServerIsStarted } from './stopped-api-server.ts'
 
 export async function explain(pod: string, { name, namespace }: { name: string; namespace: string }): Promise<void> {
@@ -19,6 +22,12 @@ export async function explain(pod: string, { name, namespace }: { name: string; 
       'The small scheduler cannot explain its choice. "explain" needs the big one, which "npm start" runs.',
     )
   const podName = podNameOf(pod)
+  const scheduler = readCodeStatus(directory, state).find(({ component }) => component === 'kube-scheduler')
+  const notes = scheduler ? describeCodeStatus(scheduler, name, state) : []
+  if (notes.length > 0) {
+    const caveat = 'This explanation runs your files as they are now, so the running scheduler may act differently.'
+    console.error(`${paint.open([...notes, caveat].join('\n'))}\n`)
+  }
   if (state.mine && !process.env.LAB_MINE) {
     // The learner's scheduler decides, so its code has to explain.
     await registerHook(state.mine)

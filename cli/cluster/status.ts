@@ -1,4 +1,5 @@
 /** `npm run cluster -- status` and `kubeconfig`: whether a cluster runs, and how to reach it. */
+
 import { existsSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import {
@@ -20,6 +21,7 @@ import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { describeCodeStatus, readCodeStatus } from '../own-code/code-status.ts'
 import { paintFault } from '../up/messages.ts'
 import { setVariable } from '../user-shell.mjs'
 
@@ -31,12 +33,15 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const orphans = await orphanedComponents(directory)
   const nodes = state && (await nodesOf(directory))
   const podCheck = state?.runtime === 'docker' ? lastStartOf(directory)?.podCheck : undefined
-  const summary = { name, running: state !== undefined, ...state, nodes, podCheck, ...(!state && { orphans }) }
+  const ownCode = state?.mine ? readCodeStatus(directory, state) : undefined
+  const summary = { name, running: state !== undefined, ...state, nodes, ownCode, podCheck, ...(!state && { orphans }) }
   if (json) console.log(JSON.stringify(summary, null, 2))
   else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes)}${etcdctlNote(directory)}`)
   else if (orphans.length > 0) console.log(orphanTable(name, orphans))
   else console.log(await notRunning(directory))
   if (!state) process.exitCode = 1
+  const codeNotes = state && !json ? ownCode?.flatMap((each) => describeCodeStatus(each, name, state)) : undefined
+  if (codeNotes?.length) console.log(`\n${paint.open(codeNotes.join('\n'))}`)
   if (json || orphans.length > 0 || !lastStartOf(directory)) return
   if (podCheck?.result === 'failed') console.log(`\nThe start has found a problem:\n${paintFault(podCheck.message)}`)
   if (podCheck?.result === 'not checked') console.log(`\n${paint.open(podCheck.message)}`)

@@ -1,17 +1,21 @@
 /** What `npm start` says at its end: how to use the cluster, or why there is none. */
+
 import { join, relative, sep } from 'node:path'
 import type { BootResult } from '#cluster/boot/boot.ts'
+import { runningFunctions } from '#cluster/components/bundle-programs.ts'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
+import { ownSteps } from '#course/runner/reports/running-parts.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { parseMine, withSlashes } from '#loading/component-sources.ts'
+import { withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
+import { readCodeStatus } from '../own-code/code-status.ts'
 import { shellWord, useKubeconfig } from '../user-shell.mjs'
 
 export interface StartupResult {
@@ -31,20 +35,12 @@ export function findingsOf(result: BootResult & { ready: true }): Pick<StartupRe
   return { limits, faults }
 }
 
-/** One process for each lab, from lab 1 on. */
-const COMPONENTS = [
-  'etcd-1',
-  'kube-apiserver',
-  'kube-scheduler',
-  'kube-controller-manager',
-  'kubelet-node-1',
-  'kube-proxy-node-1',
-]
-
-/** A process that runs the learner's code, if there is one. */
-function componentToKill(mine: string | undefined): string {
-  const [lab = 3] = parseMine(mine)
-  return COMPONENTS[lab - 1]!
+/** Which of the learner's code the components run. After `--detach`, nobody has seen its problems during the start. */
+export function ownCodeLines(directory: ClusterDirectory, flags: UpFlags, withProblems: boolean): string[] {
+  const state = withProblems ? readJsonFile<ClusterState>(directory.stateFile) : undefined
+  const problems = state ? readCodeStatus(directory, state).flatMap(({ lastProblem }) => lastProblem ?? []) : []
+  const isSmall = (lab: number) => flags.small?.includes(lab) ?? false
+  return [...ownSteps(flags.mine, isSmall, runningFunctions(directory, flags)), ...problems.map(paintFault)]
 }
 
 export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: StartupResult): void {
@@ -62,8 +58,8 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     ...(flags.runtime === 'fake'
       ? []
       : ['Open the Service in your browser:', `    npm run cluster -- open ${service}${name}`]),
-    `Kill a component, and see that it restarts${flags.mine ? ' with your newest code' : ''}:`,
-    `    npm run cluster -- kill ${componentToKill(flags.mine)}${name}`,
+    'Kill a component, and see that it restarts:',
+    `    npm run cluster -- kill kube-scheduler${name}`,
     `    npm run cluster -- status${name}`,
     'Watch the cluster in your browser:',
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}`,
@@ -88,8 +84,10 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     lines.push('', `This Docker engine has its own network, so the components run in the container ${container}.`)
   if (flags.runtime === 'fake') lines.push('', paint.open('Runtime "fake": containers are only simulated.'))
   for (const limit of limits) lines.push('', paint.open(limit))
-  for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false))
-    lines.push('', paint.open(line))
+  if (flags.mine) lines.push('', ...ownCodeLines(directory, flags, flags.detach ?? false))
+  for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false)) lines.push(paint.open(line))
+  if (flags.watch)
+    lines.push('', 'Save a file of your lab, and the cluster loads it. This terminal shows what it does.')
   for (const fault of faults) lines.push('', paintFault(fault))
   console.log(lines.join('\n'))
 }

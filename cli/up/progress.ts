@@ -29,6 +29,7 @@ export async function bootWithProgress(
         : 'Docker engine and images',
     files: `Certificates and programs${flags.mine ? ` with lab ${flags.mine} from labs/` : ''}`,
     host: 'The components run in a container',
+    copy: "A copy of etcd's data, before your code runs on it",
     components: 'etcd, API server, scheduler, controllers, kubelets, kube-proxies',
     nodes: 'Nodes become ready',
     pods: 'A test pod gets its files and its network',

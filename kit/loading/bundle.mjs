@@ -8,6 +8,7 @@
 
 /** @typedef {import('esbuild').Plugin} Plugin */
 /** @typedef {import('esbuild').OnLoadResult} OnLoadResult */
+/** @typedef {import('esbuild').Metafile['inputs']} Inputs */
 /** @typedef {import('esbuild').BuildFailure} BuildFailure */
 /**
  * @typedef {object} Sources
@@ -39,8 +40,8 @@ let running = 0
  * Writes nothing. Throws with the file and line of a syntax error.
  *
  * @param {Sources & import('esbuild').BuildOptions} options
- * @returns {Promise<{ text: string, files: import('esbuild').OutputFile[], sources: string[] }>} `text` is that of the
- * first script. `sources` are relative to `absWorkingDir`.
+ * @returns {Promise<{ text: string, files: import('esbuild').OutputFile[], sources: string[], inputs: Inputs }>}
+ * `text` is that of the first script. `sources` are relative to `absWorkingDir`.
  */
 export async function bundle({ runsIn, mine, only, replaced, plugins = [], ...options }) {
   const { build, stop } = await import('esbuild')
@@ -55,9 +56,22 @@ export async function bundle({ runsIn, mine, only, replaced, plugins = [], ...op
       metafile: true,
     })
     const text = outputFiles.find(({ path }) => !path.endsWith('.map'))?.text ?? ''
-    return { text, files: outputFiles, sources: Object.keys(metafile.inputs) }
+    return { text, files: outputFiles, sources: Object.keys(metafile.inputs), inputs: metafile.inputs }
   } finally {
     if (--running === 0) await stop()
+  }
+}
+
+/**
+ * Throws with the file and line of a syntax error, as `bundle` would.
+ *
+ * @param {readonly string[]} paths
+ * @param {ReadonlyMap<string, string>} texts by path
+ */
+export async function checkSyntax(paths, texts) {
+  for (const sourcefile of paths.filter((path) => path.endsWith('.ts'))) {
+    const contents = texts.get(sourcefile) ?? ''
+    await bundle({ runsIn: 'node', bundle: false, stdin: { contents, sourcefile, loader: 'ts' } })
   }
 }
 

@@ -59,19 +59,22 @@ export interface OwnFiles {
  * @param mine as for `componentAliases`
  * @param only the files that take a solution's place, from the root. Default: all files of these labs
  * @param prepare changes the text of each file of the learner's. Its path is from the root
+ * @param texts the learner's files, by path from the root. Default: those on the disk
  */
 export function findOwnFiles(
   mine: string | undefined,
   root = repositoryRoot,
   only?: readonly string[],
   prepare = (text: string, _path: string) => text,
+  texts?: ReadonlyMap<string, string>,
 ): OwnFiles {
   const labs = Object.entries(LAB_OF).filter(([, lab]) => parseMine(mine, root).includes(numberOf(lab)))
   const base = `${withSlashes(root)}/`
   const fromRoot = (file: string) => (withSlashes(file).startsWith(base) ? withSlashes(file).slice(base.length) : '')
   const isOwn = (path: string) => labs.some(([, lab]) => path.startsWith(`labs/${lab}/src/`))
   const isUsed = (path: string) => !only || only.includes(path) || !existsSync(base + solutionFile(path))
-  const hasWritten = (path: string) => isOwn(path) && isUsed(path) && existsSync(base + path)
+  const exists = (path: string) => (texts && isOwn(path) ? texts.has(path) : existsSync(base + path))
+  const hasWritten = (path: string) => isOwn(path) && isUsed(path) && exists(path)
   const targetOf = (specifier: string, importer: string) => {
     if (specifier.startsWith('.')) return posix.join(importer, '..', specifier)
     const [, name, path] = /^#(\w+)\/(?!given\/)(.+)$/.exec(specifier) ?? []
@@ -86,13 +89,14 @@ export function findOwnFiles(
         return base + pathOfImport(specifier, importer)
       const target = targetOf(specifier, importer)
       const file = whoseFile({ specifier, importer, target }, hasWritten)
-      const isDeleted = isOwn(target) && !existsSync(base + target) && existsSync(base + file)
+      // With `texts`, the disk may have lost a file that still counts, or have one that does not count yet.
+      const isDeleted = isOwn(target) && !(exists(target) && existsSync(base + target)) && exists(file)
       return isDeleted || specifier !== written || (file !== target && isOwn(file)) ? base + file : undefined
     },
     load(file) {
       const path = fromRoot(file)
-      if (!isOwn(path) || !path.endsWith('.ts') || !existsSync(file)) return undefined
-      const bytes = readFileSync(file)
+      if (!isOwn(path) || !path.endsWith('.ts') || !exists(path)) return undefined
+      const bytes = texts ? Buffer.from(texts.get(path)!) : readFileSync(file)
       const prepared = prepare(decodeText(bytes), path)
       const whole = existsSync(base + solutionFile(path)) ? completedFile(path, prepared) : prepared
       return whole === bytes.toString() ? undefined : whole

@@ -5,24 +5,28 @@
  * A bundle is a script that consists of one function, because Node 20 can keep the compiled code of a script, but not
  * that of a module. `launcher.mjs` calls the function.
  */
+
 import { readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { bundle, type Plugin } from './bundle.mjs'
 import { ensureCurrent, replaceFile } from './cache.mjs'
+import { hashOf, type OwnTexts, readOwnTexts } from './own-texts.ts'
 import { embedSchemas } from './plugins/embed-schemas.ts'
 import { smallDockerClient } from './plugins/small-docker-client.mjs'
 
 export interface BundleOptions {
   /** Names of files in kit/cluster/programs, without the ending. */
   readonly programs: readonly string[]
-  /** Gets `<program>.mjs`, and the files that it needs. */
+  /** Gets `<program>.mjs`, and the files that it needs. With `mine`, `<program>.own.json` has its `BundledCode`. */
   readonly directory: string
   readonly mine: string | undefined
   /** The learner's files that are used, from the root. Default: all of `mine`. */
   readonly only?: readonly string[] | undefined
+  /** The learner's code. Default: as it is on the disk. */
+  readonly texts?: OwnTexts | undefined
   /** Other texts for some files, by path: tests make wrong programs of them. */
   readonly replaced?: ReadonlyMap<string, string>
 }
@@ -33,13 +37,14 @@ const PROGRAM_SOURCES = join(root, 'kit/cluster/programs')
  * Makes the bundles only if the directory has none of the same sources. Throws with the file and line of a syntax
  * error.
  */
-export async function ensurePrograms({ programs, directory, mine, only, replaced }: BundleOptions): Promise<void> {
-  const variant = JSON.stringify([programs, mine, only, [...(replaced ?? [])]])
+export async function ensurePrograms(options: BundleOptions): Promise<void> {
+  const { programs, directory, mine, only, replaced, texts = readOwnTexts(mine) } = options
+  const variant = JSON.stringify([programs, mine, only, hashOf(JSON.stringify([...texts])), [...(replaced ?? [])]])
   await ensureCurrent({ record: join(directory, 'sources.json'), root, variant }, async () => {
-    const { files, sources } = await bundle({
+    // It brings a parser, which a cluster of solutions does not need.
+    const own = mine ? (await import('./plugins/own-code.ts')).ownCode({ mine, only, texts }) : undefined
+    const { files, sources, inputs } = await bundle({
       runsIn: 'node',
-      mine,
-      only,
       replaced,
       absWorkingDir: root,
       entryPoints: Object.fromEntries(programs.map((program) => [program, program])),
@@ -48,17 +53,22 @@ export async function ensurePrograms({ programs, directory, mine, only, replaced
       banner: { js: "(async function (require, launcherUrl) { 'use strict';" },
       footer: { js: '})' },
       define: { 'import.meta.url': 'launcherUrl' },
-      plugins: [withoutImportsAndExports, embedSchemas, smallDockerClient],
+      inject: own ? [join(import.meta.dirname, 'own-code-reporter.ts')] : [],
+      plugins: [...(own ? [own.plugin] : []), withoutImportsAndExports, embedSchemas, smallDockerClient],
       sourcemap: 'linked',
       sourcesContent: false,
       minifyWhitespace: true,
     })
     for (const { path, contents } of files) replaceFile(path, contents)
     const launcher = readFileSync(join(import.meta.dirname, 'launcher.mjs'))
-    for (const program of programs) replaceFile(join(directory, `${program}.mjs`), launcher)
-    // The schemas are computed from files that the bundler does not see, and a new file of a learner may replace a
-    // solution's.
-    return [...sources, ...entriesOf('kit/core/api/schemas'), ...(mine ? entriesOf('labs') : [])]
+    for (const program of programs) {
+      replaceFile(join(directory, `${program}.mjs`), launcher)
+      if (!own) continue
+      const { text } = files.find(({ path }) => basename(path) === `${program}.js`)!
+      replaceFile(join(directory, `${program}.own.json`), JSON.stringify(own.codeIn(text, `entry:${program}`, inputs)))
+    }
+    // The schemas are computed from files that the bundler does not see.
+    return [...sources, ...entriesOf('kit/core/api/schemas')]
   })
 }
 

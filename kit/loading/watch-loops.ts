@@ -36,9 +36,9 @@ function waits(node: Node): boolean {
 }
 
 /** As parts are named: `backoffMs`, `SchedulingQueue.pop`, or `nodePorts.filter` for a method of an object. */
-function symbolAround(loop: Visit): string | undefined {
+export function symbolAround(inner: Visit): string | undefined {
   const names: string[] = []
-  for (let visit = loop.parent; visit; visit = visit.parent) {
+  for (let visit = inner.parent; visit; visit = visit.parent) {
     const { type, id, key } = visit.node
     const name = key?.type === 'PrivateName' ? `#${key.id!.name}` : (id ?? key)?.name
     // What is inside a function belongs to it.

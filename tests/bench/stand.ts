@@ -39,7 +39,7 @@ export function benchDirectory(context: BenchContext): ClusterDirectory {
 export async function createStand(context: BenchContext): Promise<ClusterDirectory> {
   const directory = benchDirectory(context)
   context.progress('bundling the components')
-  await bundlePrograms(directory, context.mine)
+  await bundlePrograms(directory, { mine: context.mine, runtime: 'fake' })
   return directory
 }
 

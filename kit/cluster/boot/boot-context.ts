@@ -1,13 +1,18 @@
 /** The context that `boot.ts` passes to each step of a boot. */
+
 import type Dockerode from 'dockerode'
+import type { OwnTexts } from '#loading/own-texts.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
 import type { ControlSocket } from '../processes/control-socket.ts'
 import type { BootJournal } from '../readiness/boot-journal.ts'
 import type { BootOptions } from './boot-options.ts'
 import type { StoppableSteps } from './stoppable-steps.ts'
 
-/** `host` comes only where the components run in a container, and `pods` only with real containers. */
-export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes' | 'pods'
+/**
+ * `host` comes only where the components run in a container, `copy` only if the data was copied, and `pods` only with
+ * real containers.
+ */
+export type BootPhase = 'runtime' | 'files' | 'host' | 'copy' | 'components' | 'nodes' | 'pods'
 /**
  * Called when a phase begins, and with a detail whenever there is news within it.
  *
@@ -19,6 +24,8 @@ export type ReportProgress = (phase: BootPhase, detail?: string, isSlow?: boolea
 export interface Boot {
   readonly options: BootOptions
   readonly directory: ClusterDirectory
+  /** The learner's code at the moment of the start. */
+  readonly texts: OwnTexts
   /** The socket at which other commands reach this process. */
   readonly controlSocket: ControlSocket | undefined
   readonly docker: Dockerode

@@ -1,8 +1,11 @@
 /** What a user can choose about a cluster, and the check of these choices. */
-import type { Program } from '../components/components.ts'
+import type { OwnTexts } from '#loading/own-texts.ts'
+import type { Component, Program } from '../components/components.ts'
 import { demandProgram } from '../images/host-program.ts'
 import type { IpFamilies } from '../network/dual-stack.ts'
 import type { ProxyMode } from '../network/proxy-mode.ts'
+import type { ControlSocket } from '../processes/control-socket.ts'
+import type { Supervisor } from '../processes/supervisor.ts'
 import type { SmallLabs } from '../small/small-cluster.ts'
 import { checkEtcdEndpoints } from './etcd-endpoints.ts'
 
@@ -14,6 +17,10 @@ export interface BootOptions {
   readonly runtime: 'docker' | 'fake'
   /** The learner's labs, "3" or "1,4" or "all". */
   readonly mine?: string | undefined
+  /** The caller loads the learner's files into the components whenever they are saved. */
+  readonly watch?: boolean | undefined
+  /** Is called when all processes have been started, which is before the cluster is ready. */
+  readonly onStarted?: ((started: StartedComponents) => void) | undefined
   /** Of these labs, only these files run, given from the root. */
   readonly ownFiles?: readonly string[] | undefined
   readonly small?: SmallLabs | undefined
@@ -38,6 +45,16 @@ export interface BootOptions {
   readonly inProcess?: boolean | undefined
   /** Where `.cluster/` lies; the working directory unless a test says otherwise. */
   readonly base?: string | undefined
+}
+
+export interface StartedComponents {
+  readonly components: readonly Component[]
+  /** The learner's code that they have been bundled with. */
+  readonly texts: OwnTexts
+  readonly supervisor: Supervisor
+  readonly controlSocket: ControlSocket | undefined
+  /** Aborts when the cluster stops. */
+  readonly stopping: AbortSignal
 }
 
 /** Errors in the user's files, and programs that an option needs, are found before anything is started. */

@@ -4,11 +4,13 @@
  * The caller (the command line, a test) passes the options and shows the progress.
  * Guarantee: `stop` undoes all that a boot has started, also in the middle of it.
  */
+
 import { rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { parseMine } from '#loading/component-sources.ts'
+import { readOwnTexts } from '#loading/own-texts.ts'
 import { ensureCredentials } from '../certificates/credentials.ts'
 import { bundlePrograms } from '../components/bundle-programs.ts'
 import { LAB_OF_PROGRAM, type Program } from '../components/components.ts'
@@ -38,6 +40,7 @@ import { chooseLayout } from './choose-layout.ts'
 import { type HostContainer, startHostContainer } from './host-container.ts'
 import { prepareImages, startNodeContainers } from './node-containers.ts'
 import { correctPodRanges } from './pod-ranges.ts'
+import { mentionWayBack, protectData } from './protect-data.ts'
 import { publishDns } from './publish-dns.ts'
 import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
@@ -109,7 +112,8 @@ export function createCluster(options: BootOptions): Cluster {
       const limits: string[] = []
       const warn = (limitation: string) => void limits.push(limitation)
       const docker = createEngineClient()
-      const boot: Boot = { options, directory, controlSocket, docker, steps, journal, report, warn, giveUp }
+      const texts = readOwnTexts(options.mine)
+      const boot: Boot = { options, directory, texts, controlSocket, docker, steps, journal, report, warn, giveUp }
       const { ready, podCheck } = await runBoot(boot)
       const findings = { podCheck, exiting: journal.exiting() }
       return ready ? { ready, limits, ...findings } : { ready, diagnosis: journal.diagnose(), ...findings }
@@ -142,9 +146,11 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
     // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
     await ensureHostImage(docker, reportSlowWork)
   }
-  const programs = options.inProcess
-    ? undefined
-    : steps.run(() => bundlePrograms(directory, options.mine, options.small, options.ownFiles))
+  // A cluster in one process needs the bundles only to tell which of the learner's functions it can call.
+  const programs =
+    options.inProcess && !options.mine
+      ? undefined
+      : steps.run(() => bundlePrograms(directory, options, { texts: boot.texts }))
 
   let host: HostContainer | undefined
   // It runs after the containers have been removed.
@@ -178,6 +184,9 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
     await files
   }
 
+  const wayBack = await steps.run(() => protectData(boot, inContainer))
+  boot.journal.wayBack = wayBack
+
   report('components')
   const startedMs = await (host?.now() ?? Date.now())
   await steps.run(() => startComponents(boot, layout, nodeContainers, host))
@@ -189,6 +198,7 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   if (checking) report('pods')
   const podCheck = await checking
   if (ready) await waitForRecovery(boot)
+  if (ready && wayBack) mentionWayBack(boot, wayBack)
   return { ready, podCheck }
 }
 
@@ -261,7 +271,7 @@ async function waitForControllers(boot: Boot, { nodes }: ClusterLayout): Promise
   const areAccepted = await untilPodsAreAccepted({
     directory,
     nodes: nodes.map(({ name }) => name),
-    timeoutMs: options.mine ? OWN_CONTROLLERS_TIMEOUT_MS : READY_TIMEOUT_MS,
+    timeoutMs: options.mine || journal.wayBack?.isLatestRun ? OWN_CONTROLLERS_TIMEOUT_MS : READY_TIMEOUT_MS,
     report: (reason) => boot.report('nodes', reason),
     hopeless: () => steps.stopped || journal.hasGivenUp(program),
   })

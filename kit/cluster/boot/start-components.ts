@@ -2,9 +2,11 @@
  * Starts the components of a cluster: as supervised processes, or all in this process. There is no order among them,
  * because each waits for what it needs by itself.
  */
+import { randomUUID } from 'node:crypto'
+import { hostname } from 'node:os'
 import { describeError } from '#kit/contracts/log.ts'
 import { startRenewal } from '../certificates/renewal.ts'
-import { programFile } from '../components/bundle-programs.ts'
+import { codeOfProgram, programFile } from '../components/bundle-programs.ts'
 import { type Component, isOfNode, nodeOptionsOf, planComponents } from '../components/components.ts'
 import { traceFileOf, tracingOf } from '../components/tracing.ts'
 import { writeJsonFile } from '../data/cluster-directory.ts'
@@ -24,7 +26,7 @@ export async function startComponents(
   nodeContainers: Promise<unknown>,
   host?: HostContainer,
 ): Promise<void> {
-  const { options, directory, journal } = boot
+  const { options, directory, journal, texts, controlSocket } = boot
   const planned = planComponents({ ...options, directory, layout })
   const components = planned.filter(({ program }) => !options.without?.includes(program))
   journal.begin(components)
@@ -43,6 +45,9 @@ export async function startComponents(
   await nodeContainers
   boot.steps.throwIfStopped()
   supervisor.add(components.filter(isOfNode))
+  const stopping = new AbortController()
+  boot.steps.onStop(() => stopping.abort())
+  options.onStarted?.({ components, texts, supervisor, controlSocket, stopping: stopping.signal })
 }
 
 function startProcesses(
@@ -52,6 +57,10 @@ function startProcesses(
   host?: HostContainer,
 ) {
   const tracing = options.trace ? tracingOf(directory, options.mine) : undefined
+  const codeFor = ({ program }: Component) => codeOfProgram(directory, program, options)
+  // A component with the learner's code keeps its identity, so that new code need not wait until the old Lease expires.
+  // That is safe, because the supervisor starts a process only after its predecessor has ended.
+  const identity = `${hostname()}_${randomUUID()}`
   const supervisor = startSupervisor({
     directory,
     components,
@@ -60,7 +69,12 @@ function startProcesses(
       ...nodeOptionsOf(program, !host).flags,
       programFile(directory, program, options.small),
     ],
-    environmentFor: (component) => ({ ...nodeOptionsOf(component.program).environment, ...tracing?.(component) }),
+    environmentFor: (component) => ({
+      ...nodeOptionsOf(component.program).environment,
+      ...tracing?.(component),
+      CLUSTER_LEASE_IDENTITY: codeFor(component) && identity,
+    }),
+    codeFor,
     about: {
       controlSocket: controlSocket?.path,
       folder: directory.root,
@@ -72,9 +86,7 @@ function startProcesses(
     onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
   })
   steps.onStop(() => supervisor.stop())
-  controlSocket?.onComponentRequest((action, name) =>
-    action === 'stop' ? supervisor.stopComponent(name) : supervisor.startComponent(name),
-  )
+  controlSocket?.onComponentRequest((action, name) => supervisor[`${action}Component`](name))
   const renewal = startRenewal(directory, layout, supervisor.restartOneByOne)
   steps.onStop(() => renewal.stop())
   return supervisor
@@ -101,10 +113,11 @@ async function startInThisProcess(
 }
 
 /** The options that other commands read from the state file. */
-function recordedOptions({ runtime, mine, ownFiles, small, schedulerConfig }: Boot['options']) {
+function recordedOptions({ runtime, mine, watch, ownFiles, small, schedulerConfig }: Boot['options']) {
   return {
     runtime,
     ...(mine && { mine }),
+    ...(watch && { watch }),
     ...(ownFiles && { ownFiles }),
     ...(small && { small }),
     ...(schedulerConfig && { schedulerConfig }),

@@ -4,21 +4,60 @@ import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
+import type { BundledCode, OwnTexts } from '#loading/own-texts.ts'
 import { ensurePrograms } from '#loading/programs.ts'
-import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { type ClusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
 import type { SmallLabs } from '../small/small-cluster.ts'
-import { type Program, programsOf, sourceOf } from './components.ts'
+import { type ComponentOptions, type Program, programsOf, sourceOf } from './components.ts'
 
-/** @param mine the learner's labs, "3" or "1,4" or "all". Throws with the file and line of a syntax error. */
+/** The options of a cluster that decide which code it runs. */
+export interface CodeOptions
+  extends Pick<ComponentOptions, 'small' | 'runtime' | 'proxyMode' | 'schedulerConfig' | 'etcdEndpoints'> {
+  readonly mine?: string | undefined
+  readonly ownFiles?: readonly string[] | undefined
+  readonly without?: readonly Program[] | undefined
+}
+
+/** Throws with the file and line of a syntax error. By default, it bundles all programs from the files on the disk. */
 export async function bundlePrograms(
   directory: ClusterDirectory,
-  mine: string | undefined,
-  small?: SmallLabs,
-  ownFiles?: readonly string[],
+  { mine, small, ownFiles }: CodeOptions,
+  { programs = programsOf(small), texts }: { programs?: readonly Program[]; texts?: OwnTexts } = {},
 ): Promise<void> {
-  const programs = programsOf(small).map((program) => sourceOf(program, small))
+  const sources = programs.map((program) => sourceOf(program, small))
   const only = ownFiles ?? (mine && small ? filesInUse(small) : undefined)
-  await ensurePrograms({ programs, directory: directory.programs, mine, only })
+  await ensurePrograms({ programs: sources, directory: directory.programs, mine, only, texts })
+}
+
+export function programsInUse({ small, without = [], etcdEndpoints }: CodeOptions): Program[] {
+  return programsOf(small).filter((program) => !without.includes(program) && !(program === 'etcd' && etcdEndpoints))
+}
+
+/** What the program's bundle has now. Undefined if it has no file of the learner's labs. */
+export function codeOfProgram(
+  directory: ClusterDirectory,
+  program: Program,
+  options: CodeOptions,
+): BundledCode | undefined {
+  if (!options.mine) return undefined
+  const code = readJsonFile<BundledCode>(join(directory.programs, `${sourceOf(program, options.small)}.own.json`))
+  if (!code || Object.keys(code.files).length === 0) return undefined
+  const unused = filesSwitchedOff(options)
+  return { ...code, functions: code.functions.filter((name) => !unused.some((file) => name.startsWith(file))) }
+}
+
+/** The functions in the learner's files that some component can call. */
+export function runningFunctions(directory: ClusterDirectory, options: CodeOptions): string[] {
+  return programsInUse(options).flatMap((program) => codeOfProgram(directory, program, options)?.functions ?? [])
+}
+
+/** A program contains these files, but calls them only with certain options. */
+function filesSwitchedOff({ runtime, proxyMode, schedulerConfig }: CodeOptions): string[] {
+  const files: string[] = []
+  if (!schedulerConfig) files.push('labs/03-scheduler/src/own-plugin.ts')
+  if (runtime === 'fake') files.push('labs/05-kubelet/src/docker-runtime.ts', 'labs/06-kube-proxy/src/stale-flows.ts')
+  if (runtime === 'fake' || proxyMode !== 'nftables') files.push('labs/06-kube-proxy/src/nftables.ts')
+  return files
 }
 
 export function programFile(directory: ClusterDirectory, program: Program, small?: SmallLabs): string {

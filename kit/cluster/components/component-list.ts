@@ -40,6 +40,11 @@ export function listComponents(etcdMembers: readonly string[], nodes: readonly s
   ]
 }
 
+/** "etcd-1" is a process of the program `etcd`. */
+export function programOf(component: string): Program {
+  return component.replace(/^(etcd|kubelet|kube-proxy)-.*$/, '$1') as Program
+}
+
 /** The programs that have a small one, written whole in one step. The small cluster has no others. */
 export const SMALL_PROGRAM_NAMES: readonly Program[] = PROGRAMS.filter(
   (program) => program !== 'cloud-controller-manager' && program !== 'cluster-dns',

@@ -54,7 +54,11 @@ export interface ComponentOptions {
   readonly auditPolicyFile?: string | undefined
   readonly evictionHard?: string | undefined
   readonly small?: SmallLabs | undefined
+  readonly watch?: boolean | undefined
 }
+
+/** Each draft of a controller runs then, and the usual 110 pods on each node could use up a laptop's memory. */
+export const MAX_PODS_UNDER_WATCH = 30
 
 /** So a second one may run elsewhere with the same kubeconfig, and waits. */
 const LEADER_ELECT = ['--leader-elect=true']
@@ -320,6 +324,7 @@ function kubelet(options: ComponentOptions, node: NodeLayout): Component {
       '--pod-manifest-path',
       join(directory.kubeletFolder(node.name), 'manifests'),
       ...(evictionHard ? ['--eviction-hard', evictionHard] : []),
+      ...(options.watch && runtime === 'docker' ? ['--max-pods', String(MAX_PODS_UNDER_WATCH)] : []),
     ],
   }
 }

@@ -1,4 +1,10 @@
 /** What the supervisor writes into the state file of a running cluster, and other commands read there. */
+import type { BundledCode } from '#loading/own-texts.ts'
+
+export interface LoadedCode extends BundledCode {
+  /** The size of the component's log when it first ran this code. */
+  readonly logOffset: number
+}
 
 export interface ComponentState {
   /** Undefined while it is stopped, or waits to be started again. */
@@ -6,6 +12,8 @@ export interface ComponentState {
   readonly restarts: number
   /** The user has stopped it, and it stays down until they start it. */
   readonly stopped?: true
+  /** What it contains of the learner's labs. */
+  readonly code?: LoadedCode | undefined
 }
 
 export interface ClusterState {
@@ -17,6 +25,8 @@ export interface ClusterState {
   readonly startedAt: string
   /** "3,4" when labs 3 and 4 are the learner's own. */
   readonly mine?: string
+  /** Saved files are loaded by the supervisor, so no other command may bundle the programs. */
+  readonly watch?: true
   /** Of these labs, only these files run. */
   readonly ownFiles?: readonly string[]
   /** The labs whose components are the small ones. */

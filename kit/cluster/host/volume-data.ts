@@ -36,14 +36,16 @@ export async function membersInVolume(
   return { members, renameCommand: (from, to) => `${run} mv ${from} ${to}` }
 }
 
-/** The volume has the program for this from its last start. */
-export async function removeSecretsInVolume(
+/** Returns the output of a chore of ../programs/host-chores.ts. The volume has that program from its last start. */
+export function runChoreOnData(
   docker: Dockerode,
   directory: ClusterDirectory,
   volume: string,
-): Promise<void> {
+  chore: 'remove-secrets' | 'copy-etcd' | 'restore-etcd',
+  ...args: string[]
+): Promise<string> {
   const { chores, containerPathOf } = hostFiles(directory, {}, MOUNT_POINT)
-  await runOnVolume(docker, volume, ['node', chores, 'remove-secrets', containerPathOf(directory.data)])
+  return runOnVolume(docker, volume, ['node', chores, chore, containerPathOf(directory.data), ...args])
 }
 
 async function runOnVolume(docker: Dockerode, volume: string, command: readonly string[]): Promise<string> {

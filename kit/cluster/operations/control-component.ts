@@ -3,12 +3,15 @@
  * and throws if there is no such component.
  *
  * Learners change their code while the cluster runs. So it is bundled again before a kill or a start, and a syntax
- * error leaves the component as it is.
+ * error leaves the component as it is. Under `--watch`, only the supervisor decides which code is loaded.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describeError } from '#kit/contracts/log.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
-import { bundlePrograms } from '../components/bundle-programs.ts'
+import { isSameCode } from '#loading/own-texts.ts'
+import { bundlePrograms, codeOfProgram } from '../components/bundle-programs.ts'
+import { programOf } from '../components/component-list.ts'
 import { type ClusterDirectory, nameFlag } from '../data/cluster-directory.ts'
 import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
 import { execInContainer } from '../network/container-exec.ts'
@@ -23,15 +26,19 @@ const POLL_MS = 50
 export async function killComponent(directory: ClusterDirectory, component: string): Promise<string> {
   const { state, found } = await findComponent(directory, component)
   if (found.stopped) throw new Error(stoppedNote(directory.name, component))
+  await bundleAgain(directory, state, component, `${component} was not killed, and still runs your earlier code.`)
+  const newest = found.code && codeOfProgram(directory, programOf(component), state)
+  if (!isSameCode(found.code, newest) && (await sendComponentRequest(state.controlSocket, 'reload', component))) {
+    return `Killed ${component}. It restarts now${withWhichCode(state, found)}.`
+  }
   if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
-  await bundleAgain(directory, state, `${component} was not killed, and still runs your earlier code.`)
   if (state.container) {
     const docker = createDockerClient()
     const problem = await otherEngine(docker, directory)
     if (problem) throw new Error(problem)
     await execInContainer(docker, state.container, ['sh', '-c', `kill -9 ${found.pid}`])
   } else process.kill(found.pid, 'SIGKILL')
-  return `Killed ${component} (process ${found.pid}). It restarts now${state.mine ? ', with your newest code' : ''}.`
+  return `Killed ${component} (process ${found.pid}). It restarts now${withWhichCode(state, found)}.`
 }
 
 /** Resolves when the process has ended. */
@@ -45,16 +52,26 @@ export async function stopComponent(directory: ClusterDirectory, component: stri
 export async function startComponent(directory: ClusterDirectory, component: string): Promise<string> {
   const { state, found } = await findComponent(directory, component)
   if (!found.stopped) return `${component} is not stopped, so nothing has changed.`
-  await bundleAgain(directory, state, `${component} stays stopped.`)
+  await bundleAgain(directory, state, component, `${component} stays stopped.`)
   await askSupervisor(directory, state, 'start', component)
-  return `Started ${component}${state.mine ? ', with your newest code' : ''}. It needs a moment to get ready.`
+  return `Started ${component}${withWhichCode(state, found)}. It needs a moment to get ready.`
+}
+
+function withWhichCode({ watch }: ClusterState, { code }: ComponentState): string {
+  if (!code) return ''
+  return watch ? ', with the code that --watch has loaded last' : ', with your newest code'
 }
 
 /** @param otherwise what is true of the component if the learner's code cannot be bundled */
-async function bundleAgain(directory: ClusterDirectory, state: ClusterState, otherwise: string): Promise<void> {
-  if (!state.mine) return
+async function bundleAgain(
+  directory: ClusterDirectory,
+  state: ClusterState,
+  component: string,
+  otherwise: string,
+): Promise<void> {
+  if (!state.mine || state.watch) return
   try {
-    await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
+    await bundlePrograms(directory, state, { programs: [programOf(component)] })
   } catch (cause) {
     throw new Error(`${describeError(cause)}\n${otherwise} Fix the error, and try again.`)
   }

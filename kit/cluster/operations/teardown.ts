@@ -16,7 +16,7 @@ import { removeSecretsInFolder } from '../data/pod-secrets.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
 import { engineAddress } from '../engine/engine-place.ts'
 import { volumeOf } from '../host/host-volume.ts'
-import { removeSecretsInVolume } from '../host/volume-data.ts'
+import { runChoreOnData } from '../host/volume-data.ts'
 import { ownerElsewhere, removeClusterOf } from '../network/ownership.ts'
 import { askToStop } from '../processes/control-socket.ts'
 import { orphanedComponents, runningState } from '../processes/running-state.ts'
@@ -75,7 +75,7 @@ export async function removePodSecrets(
     if (!volume) return
     // In a copy of a folder, the record may name the volume of an original that runs.
     const users = await docker.listContainers({ filters: { volume: [volume] } })
-    if (users.length === 0) await removeSecretsInVolume(docker, directory, volume)
+    if (users.length === 0) await runChoreOnData(docker, directory, volume, 'remove-secrets')
   } catch (error) {
     console.error(`Files with Secrets and tokens of pods may be left in the cluster's data: ${describeError(error)}`)
   }

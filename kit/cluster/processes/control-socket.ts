@@ -1,6 +1,7 @@
 /**
- * A local socket through which other commands find the supervisor of a cluster, and ask it to stop the cluster, or to
- * stop or start one component. There is no answer: the state file shows what the supervisor has done.
+ * A local socket through which other commands find the supervisor of a cluster, and ask it to stop the cluster, to
+ * stop, start or reload one component, or to load the learner's files. There is no answer: the state file shows
+ * what the supervisor has done.
  *
  * Each start has a socket with a new name, so only this supervisor can accept a connection. A process id cannot tell
  * that, because ids are reused. And a signal cannot stop a supervisor in order on Windows.
@@ -13,18 +14,21 @@ import { localSocketPath } from '#kit/system/processes.ts'
 export interface ControlSocket {
   readonly path: string
   onComponentRequest(listener: (action: ComponentAction, component: string) => void): void
+  onLoadRequest(listener: () => void): void
   close(): void
 }
 
-export type ComponentAction = 'stop' | 'start'
+export type ComponentAction = 'stop' | 'start' | 'reload'
 
 const STOP = 'stop\n'
-const COMPONENT_REQUEST = /^(stop|start) (\S+)\n$/
+const LOAD = 'load\n'
+const COMPONENT_REQUEST = /^(stop|start|reload) (\S+)\n$/
 
 /** Undefined if the folder for temporary files cannot hold a socket. The cluster runs all the same. */
 export async function openControlSocket(onStop: () => void): Promise<ControlSocket | undefined> {
   const path = localSocketPath(`brain-and-muscle-${randomBytes(8).toString('hex')}`)
   let onComponent: ((action: ComponentAction, component: string) => void) | undefined
+  let onLoad: (() => void) | undefined
   const server = createServer((client) => {
     client.on('error', () => {})
     client.once('data', (bytes) => {
@@ -32,6 +36,7 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
       const [, action, component] = COMPONENT_REQUEST.exec(request) ?? []
       if (component) onComponent?.(action as ComponentAction, component)
       else if (request === STOP) onStop()
+      else if (request === LOAD) onLoad?.()
     })
   })
   try {
@@ -40,6 +45,9 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
       path,
       onComponentRequest(listener) {
         onComponent = listener
+      },
+      onLoadRequest(listener) {
+        onLoad = listener
       },
       close: () => void server.close(),
     }
@@ -56,6 +64,11 @@ export function isListening(path: string | undefined): Promise<boolean> {
 /** Resolves with whether a supervisor listens. It stops some time later. */
 export function askToStop(path: string | undefined): Promise<boolean> {
   return send(path, STOP)
+}
+
+/** Resolves with whether a supervisor listens. */
+export function askToLoad(path: string | undefined): Promise<boolean> {
+  return send(path, LOAD)
 }
 
 /** Resolves with whether a supervisor listens. */

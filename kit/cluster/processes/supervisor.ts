@@ -6,14 +6,16 @@
  * `cluster down` can clean up even after this process itself was killed. Only a component that the user has stopped
  * stays down.
  */
+
 import { spawn } from 'node:child_process'
 import type { EventEmitter } from 'node:events'
 import { appendFileSync, closeSync, openSync, renameSync, statSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { OWN_GROUP } from '#kit/system/processes.ts'
+import { type BundledCode, isSameCode } from '#loading/own-texts.ts'
 import type { Component } from '../components/components.ts'
 import { type ClusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState } from '../data/cluster-state.ts'
+import type { ClusterState, LoadedCode } from '../data/cluster-state.ts'
 
 /** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
 export interface ComponentProcess extends EventEmitter {
@@ -37,6 +39,8 @@ export interface SupervisorOptions {
   readonly commandFor: (component: Component) => readonly [string, ...string[]]
   /** Changes to the environment of this process. `undefined` removes a variable. */
   readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
+  /** The learner's code in the component's program, as that is on the disk now. */
+  readonly codeFor?: (component: Component) => BundledCode | undefined
   readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
   /** Default: on this machine. */
   readonly spawn?: SpawnComponent | undefined
@@ -71,6 +75,8 @@ export function startSupervisor(options: SupervisorOptions) {
   const running = new Map<string, { child?: ComponentProcess | undefined; restarts: number }>()
   const pauses = new Map<string, NodeJS.Timeout>()
   const keptDown = new Set<string>()
+  const reloading = new Set<string>()
+  const loaded = new Map<string, LoadedCode>()
   let stopping = false
 
   const isStopped = (name: string) => keptDown.has(name) && !running.get(name)?.child
@@ -78,7 +84,12 @@ export function startSupervisor(options: SupervisorOptions) {
   function state(): ClusterState {
     const entries = [...running].map(([name, { child, restarts }]) => [
       name,
-      { ...(child?.pid && { pid: child.pid }), restarts, ...(isStopped(name) && { stopped: true }) },
+      {
+        ...(child?.pid && { pid: child.pid }),
+        restarts,
+        ...(isStopped(name) && { stopped: true }),
+        code: loaded.get(name),
+      },
     ])
     return { supervisorPid: process.pid, startedAt, ...about, components: Object.fromEntries(entries) }
   }
@@ -96,6 +107,7 @@ export function startSupervisor(options: SupervisorOptions) {
   }
 
   function start(component: Component, restarts: number, pauseMs: number): void {
+    recordCode(component)
     const command = [...commandFor(component), ...component.args] as const
     const child = (options.spawn ?? spawnHere)(
       command,
@@ -108,7 +120,9 @@ export function startSupervisor(options: SupervisorOptions) {
     const onError = (error: Error) => note(directory, component.name, `could not be started: ${error.message}`)
     const onEnd = (code: number | null, signal: NodeJS.Signals | null) => {
       if (stopping) return
+      const isReload = reloading.delete(component.name)
       if (keptDown.has(component.name)) return recordStop(component.name, restarts)
+      if (isReload) return start(component, restarts, RESTART_FIRST_MS)
       const nextPauseMs = Date.now() - startedMs > HEALTHY_AFTER_MS ? RESTART_FIRST_MS : pauseMs
       const how = signal ? `was killed by ${signal}` : `exited with code ${code}`
       note(directory, component.name, `${how}; starting it again in ${nextPauseMs} ms`)
@@ -126,6 +140,13 @@ export function startSupervisor(options: SupervisorOptions) {
     child.on('error', guarded(onError))
     child.on('exit', guarded(onEnd))
     writeJsonFile(directory.stateFile, state())
+  }
+
+  function recordCode(component: Component): void {
+    const code = options.codeFor?.(component)
+    if (!code || isSameCode(code, loaded.get(component.name))) return
+    const logOffset = statSync(directory.logFile(component.name), { throwIfNoEntry: false })?.size ?? 0
+    loaded.set(component.name, { ...code, logOffset })
   }
 
   function add(more: readonly Component[]): void {
@@ -158,6 +179,18 @@ export function startSupervisor(options: SupervisorOptions) {
     start(component, running.get(name)!.restarts, RESTART_FIRST_MS)
   }
 
+  /** The signal is SIGKILL, because the learner's code may hang, and because every component must survive a crash. */
+  function reloadComponent(name: string): void {
+    const component = components.find((each) => each.name === name)
+    if (!component || stopping || keptDown.has(name)) return
+    const { child, restarts } = running.get(name)!
+    clearTimeout(pauses.get(name))
+    if (child) {
+      reloading.add(name)
+      child.kill('SIGKILL')
+    } else start(component, restarts, RESTART_FIRST_MS)
+  }
+
   add(options.components)
   return {
     state,
@@ -166,6 +199,8 @@ export function startSupervisor(options: SupervisorOptions) {
     /** Ends a component, and keeps it down until `startComponent`. That does not count as a restart. */
     stopComponent: guarded(stopComponent),
     startComponent: guarded(startComponent),
+    /** Replaces the process with one of the program's present code. That does not count as a restart either. */
+    reloadComponent: guarded(reloadComponent),
     /** Ends one component after the other, each when the one before has had time to come back. */
     async restartOneByOne(pauseMs = HEALTHY_AFTER_MS): Promise<void> {
       for (const { name } of components) {

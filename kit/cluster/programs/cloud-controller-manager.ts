@@ -3,7 +3,7 @@ import { startCloudControllerManager } from '#controllers/given/cloud-controller
 import { createApiClient } from '#kit/client/api-client.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import { connectionOf } from './api-server-connection.ts'
-import { parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
+import { leaseIdentity, parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 
 export const start: StartProgram = async (argv) => {
   const flags = parseFlags(
@@ -19,6 +19,7 @@ export const start: StartProgram = async (argv) => {
   const running = await startCloudControllerManager({
     client,
     log: createLog('cloud-controller-manager'),
+    identity: leaseIdentity(),
     leaderElect: flags.leaderElect === 'true',
   })
   return {

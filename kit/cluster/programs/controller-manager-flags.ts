@@ -10,7 +10,7 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { connectionOf } from './api-server-connection.ts'
-import { millisecondsOf, parseFlags, REQUIRED } from './program.ts'
+import { leaseIdentity, millisecondsOf, parseFlags, REQUIRED } from './program.ts'
 
 /** @param disabled the names of controllers that do not start */
 export async function startFromFlags(argv: readonly string[], disabled?: readonly string[]): Promise<RunningComponent> {
@@ -23,6 +23,7 @@ export async function startFromFlags(argv: readonly string[], disabled?: readonl
     clientOf: accounts?.clientOf,
     disabled,
     log: createLog('kube-controller-manager'),
+    identity: leaseIdentity(),
     leaderElect: flags.leaderElect === 'true',
     nodeMonitorGracePeriodMs: millisecondsOf(flags.nodeMonitorGracePeriod),
     nodeMonitorPeriodMs: millisecondsOf(flags.nodeMonitorPeriod),

@@ -4,8 +4,11 @@
  * `prepare` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST DATA`
  * removes the cluster when its starter is gone. `remove-secrets DATA` removes only the files of pods' Secrets and tokens.
  * `check-pods PLACE` runs the test pod. Its argument and its result are JSON.
+ * `copy-etcd DATA` and `restore-etcd DATA COPY` print the results of the functions in ../data/etcd-copies.ts.
  */
+
 import { describeError } from '#kit/contracts/log.ts'
+import { copyEtcdData, restoreEtcdData } from '../data/etcd-copies.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
 import { switchToLegacyIptables } from '../engine/iptables-backend.ts'
@@ -25,6 +28,8 @@ try {
   if (chore === 'prepare') await prepare()
   else if (chore === 'check-pods') console.log(JSON.stringify(await checkPods(docker, JSON.parse(args[0]))))
   else if (chore === 'remove-secrets') await removeSecretsInFolder(args[0])
+  else if (chore === 'copy-etcd') console.log(copyEtcdData(args[0]) ?? '')
+  else if (chore === 'restore-etcd') console.log(JSON.stringify(restoreEtcdData(args[0], args[1] || undefined)))
   else await cleanUp(...args)
 } catch (error) {
   console.error(describeError(error))

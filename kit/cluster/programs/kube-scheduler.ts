@@ -6,7 +6,7 @@ import { createLog } from '#kit/contracts/log.ts'
 import { loadSchedulerConfiguration } from '#scheduler/given/configuration/scheduler-configuration.ts'
 import { startScheduler } from '#scheduler/given/scheduler.ts'
 import { connectionOf } from './api-server-connection.ts'
-import { parseFlags, runAsProgram, type StartProgram } from './program.ts'
+import { leaseIdentity, parseFlags, runAsProgram, type StartProgram } from './program.ts'
 
 /** Thousands of pods may be bound at once. More connections would only cost both ends time and memory. */
 const MAX_CONNECTIONS = 32
@@ -31,6 +31,7 @@ export const start: StartProgram = async (argv) => {
   const scheduler = isElected
     ? runAsLeader({
         component: 'kube-scheduler',
+        identity: leaseIdentity(),
         client: leaseClient,
         clock: systemClock,
         log,

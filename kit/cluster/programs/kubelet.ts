@@ -1,4 +1,5 @@
 /** Process entry: the kubelet of one node. Flags as upstream's where upstream has them. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { familyOf } from '#kit/api/ip-address.ts'
@@ -12,6 +13,7 @@ import { parseThresholds } from '#kubelet/given/eviction/thresholds.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
 import type { NodeNetwork } from '#kubelet/given/node/dual-stack.ts'
+import { MAX_PODS } from '#kubelet/given/node/node-resources.ts'
 import type { ShutdownGrace } from '#kubelet/given/node/node-shutdown.ts'
 import { withHostPorts } from '#kubelet/given/runtime/host-ports.ts'
 import { traceRuntime } from '#kubelet/given/runtime/trace-runtime.ts'
@@ -23,7 +25,7 @@ import { nodeContainerName, runInNode } from '../network/node-container.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { withVolumesIn } from './own-volumes.ts'
-import { millisecondsOf, parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
+import { countOf, millisecondsOf, parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 
 const LOG_ROTATION_MS = 10_000
 /** Where the node container listens for the kubelet, and sends callers on to this process. */
@@ -48,6 +50,7 @@ export const start: StartProgram = async (argv) => {
     rootDir: flags.rootDir,
     asRoot: hasNodeContainer(flags) && process.getuid?.() !== 0 ? runInNodeOf(flags) : undefined,
     engineFiles: hostVolume ? engineFiles(createDockerClient(), flags.clusterName, hostVolume) : undefined,
+    maxPods: countOf('--max-pods', flags.maxPods),
     podManifestPath: flags.podManifestPath,
     // Loaded with the first manifest: most kubelets have none.
     checkStaticPod: async (pod) => (await import('./check-static-pod.ts')).checkStaticPod(pod),
@@ -160,6 +163,7 @@ function readFlags(argv: readonly string[]) {
     'container-runtime-endpoint <url>':
       'socket of a CRI runtime to use instead: unix:///run/containerd/containerd.sock',
     'pod-manifest-path <directory>': 'manifests of static pods, which run without the API server',
+    'max-pods <count>': ['number of pods that the node has room for', String(MAX_PODS)],
     'eviction-hard <list>': ['when to evict pods: memory.available<100Mi,nodefs.available<10%', ''],
     'image-gc-high-threshold <percent>': ['disk usage above which unused images are deleted', '100'],
     'image-gc-low-threshold <percent>': ['disk usage at which this deletion stops', '80'],

@@ -79,6 +79,17 @@ export function millisecondsOf(text: string): number {
   throw new Error(`"${text}" is not a duration. Write it like 40s or 1m30s.`)
 }
 
+/** The value of a flag such as `--max-pods 30`. */
+export function countOf(flag: string, text: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text)
+  throw new Error(`${flag} must be a whole number, not "${text}".`)
+}
+
+/** The name of this candidate for a Lease, if the supervisor has chosen one: see ../boot/start-components.ts. */
+export function leaseIdentity(): string | undefined {
+  return process.env.CLUSTER_LEASE_IDENTITY
+}
+
 export function runAsProgram(moduleUrl: string, name: string, start: StartProgram): void {
   if (!isMainModule(moduleUrl)) return
   const log = createLog(name)

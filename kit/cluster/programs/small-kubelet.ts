@@ -1,4 +1,5 @@
 /** Process entry: the small kubelet of step 5.15. */
+
 import { readFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
 import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
@@ -7,12 +8,13 @@ import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { readMachine } from '#kubelet/given/node/machine.ts'
+import { MAX_PODS } from '#kubelet/given/node/node-resources.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
-import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
+import { countOf, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
 
 export const start: StartProgram = async (argv) => {
@@ -22,6 +24,7 @@ export const start: StartProgram = async (argv) => {
     'node-ip <ip>': ["the node's address", REQUIRED],
     'pod-cidr <cidr>': ["CIDR of this node's pods", REQUIRED],
     'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
+    'max-pods <count>': ['number of pods that the node has room for', String(MAX_PODS)],
     'cluster-name <name>': ['label of the containers and networks of this cluster', 'default'],
     'network <name>': ["the cluster's Docker network", 'bm-default'],
     'address <ip>': ['address on which to serve the logs of pods', '127.0.0.1'],
@@ -45,7 +48,11 @@ export const start: StartProgram = async (argv) => {
   }
   const cri = flags.runtime === 'fake' ? createFakeRuntime() : createDockerRuntime(connectDocker(), place)
   const memory = canonicalQuantity(`${Math.floor(totalmem() / 1024)}Ki`)
-  const allocatable = { cpu: String(availableParallelism()), memory, pods: '110' }
+  const allocatable = {
+    cpu: String(availableParallelism()),
+    memory,
+    pods: String(countOf('--max-pods', flags.maxPods)),
+  }
   const readNodeInfo = async () => {
     const { runtimeName, runtimeVersion } = await cri.version()
     const containerRuntimeVersion = `${runtimeName}://${runtimeVersion}`

@@ -41,3 +41,12 @@ it('gives up on a program only if all of its processes keep exiting', () => {
   expect(journal.hasGivenUp('etcd')).toBe(true)
   expect(journal.hasGivenUp('kubelet')).toBe(false)
 })
+
+it("gives up sooner after the learner's lab 1 or 2 has run on the data, and names the way back", () => {
+  vi.advanceTimersByTime(100_000)
+  expect(journal.isHopeless()).toBe(false)
+  journal.wayBack = { labs: [2], inVolume: false, isLatestRun: true }
+  vi.advanceTimersByTime(1_000)
+  expect(journal.isHopeless()).toBe(true)
+  expect(journal.diagnose().remedy).toContain('npm run cluster -- down --delete-data --name demo')
+})

@@ -1,14 +1,21 @@
 /**
  * Reads the logs of this boot, counts the exits of its components, and finds the reason why nodes are not ready.
  */
+
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
+import { PLACE_OF_BUG } from '#kit/contracts/log.ts'
 import type { Component, Program } from '../components/components.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { describeWayBack, type WayBack } from '../data/way-back.ts'
 import { HEALTHY_AFTER_MS } from '../processes/supervisor.ts'
 import { type ComponentLog, type Diagnosis, diagnose, diagnoseExits } from './diagnosis.ts'
 
 /** A slow machine gets more time than a component that complains. */
 const TIMEOUT_WITH_ERRORS_MS = 60_000
+/** If the learner's code may have damaged the data, a component that complains of a bug will not get over it. */
+const TIMEOUT_WITH_BUG_MS = 15_000
+/** Damaged data can also stop a start without any error. */
+const TIMEOUT_AFTER_OWN_CODE_MS = 90_000
 const READ_EVERY_MS = 500
 /** A single exit can be an accident. */
 const EXITS_TO_REPORT = 2
@@ -32,6 +39,8 @@ export class BootJournal {
   #lastReadMs = 0
   /** How far the nodes are, in one clause. */
   progress = 'nothing has answered yet'
+  /** Present if the learner's lab 1 or 2 has run on the cluster's data. */
+  wayBack: WayBack | undefined
 
   constructor(directory: ClusterDirectory) {
     this.#directory = directory
@@ -71,12 +80,13 @@ export class BootJournal {
   }
 
   diagnose(): Diagnosis {
-    return (
-      diagnose(this.#logs(), this.#directory.name) ?? {
-        cause: `No component logged an error, but ${this.progress}.`,
-        remedy: 'The machine may be very busy: try again, or with "--nodes 1 --etcd-members 1".',
-      }
-    )
+    const { name } = this.#directory
+    const { cause, remedy } = diagnose(this.#logs(), name) ?? {
+      cause: `No component logged an error, but ${this.progress}.`,
+      remedy: 'The machine may be very busy: try again, or with "--nodes 1 --etcd-members 1".',
+    }
+    if (!this.wayBack) return { cause, remedy }
+    return { cause, remedy: `${remedy}\n\n${describeWayBack(this.wayBack, name, 'If that is the cause')}\n` }
   }
 
   /** Whether waiting any longer is useless: a component complains and does not get over it. */
@@ -84,7 +94,11 @@ export class BootJournal {
     const nowMs = Date.now()
     if (nowMs - this.#lastReadMs < READ_EVERY_MS) return false
     this.#lastReadMs = nowMs
-    return nowMs - this.#startedMs > TIMEOUT_WITH_ERRORS_MS && diagnose(this.#logs()) !== undefined
+    const waitedMs = nowMs - this.#startedMs
+    if (this.wayBack?.isLatestRun && waitedMs > TIMEOUT_WITH_BUG_MS) {
+      if (waitedMs > TIMEOUT_AFTER_OWN_CODE_MS || PLACE_OF_BUG.test(diagnose(this.#logs())?.cause ?? '')) return true
+    }
+    return waitedMs > TIMEOUT_WITH_ERRORS_MS && diagnose(this.#logs()) !== undefined
   }
 
   #exitsInARow(component: string): number {

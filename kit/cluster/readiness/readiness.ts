@@ -1,4 +1,5 @@
 /** Waiting for a cluster to be ready: every node that was asked for says Ready, and pods are accepted. */
+
 import type { Lease, Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -6,6 +7,7 @@ import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { withinLimit } from '../images/time-limit.ts'
 
 interface Progress {
   readonly ready: number
@@ -26,6 +28,8 @@ export interface ReadinessOptions {
 }
 
 const POLL_MS = 100
+/** An API server that is in an endless loop accepts connections, and never answers. After this time, we ask again. */
+const ANSWER_TIMEOUT_MS = 15_000
 
 /** @returns whether all nodes became ready in time. */
 export async function untilNodesReady(options: ReadinessOptions): Promise<boolean> {
@@ -53,7 +57,7 @@ export async function untilPodsAreAccepted(options: Omit<ReadinessOptions, 'sinc
   const deadlineMs = Date.now() + options.timeoutMs
   const client = createApiClient(loadKubeconfig(options.directory.kubeconfig))
   try {
-    while (!(await acceptsPods(client, options.nodes).catch(() => false))) {
+    while (!(await inTime(acceptsPods(client, options.nodes)).catch(() => false))) {
       if (Date.now() > deadlineMs || options.hopeless()) return false
       options.report('waiting for the controllers')
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
@@ -74,10 +78,12 @@ async function acceptsPods(client: ApiClient, nodes: readonly string[]): Promise
 async function readProgress(client: ApiClient, { nodes, sinceMs }: ReadinessOptions): Promise<Progress> {
   const asked = nodes.length
   try {
-    const [all, leases] = await Promise.all([
-      client.list<Node>(resources.nodes),
-      client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' }),
-    ])
+    const [all, leases] = await inTime(
+      Promise.all([
+        client.list<Node>(resources.nodes),
+        client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' }),
+      ]),
+    )
     const alive = new Set(
       leases.items.filter((lease) => renewedSince(lease, sinceMs)).map((lease) => lease.metadata.name),
     )
@@ -88,6 +94,10 @@ async function readProgress(client: ApiClient, { nodes, sinceMs }: ReadinessOpti
   } catch (error) {
     return { ready: 0, asked, reason: `the API server does not answer yet: ${describeError(error)}` }
   }
+}
+
+function inTime<Answer>(answer: Promise<Answer>): Promise<Answer> {
+  return withinLimit(answer, ANSWER_TIMEOUT_MS, 'no answer came')
 }
 
 function isReady({ status }: Pick<Node, 'status'>): boolean {

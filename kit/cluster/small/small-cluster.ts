@@ -39,13 +39,14 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
 
 /** The command that starts this cluster again. While it has a state file, the command runs the same code as now. */
 export function startCommand(directory: ClusterDirectory): string {
-  const { mine, small, runtime } = readJsonFile<ClusterState>(directory.stateFile) ?? {}
+  const { mine, watch, small, runtime } = readJsonFile<ClusterState>(directory.stateFile) ?? {}
   const isSmall = hasSmallData(directory)
   const flags: string[] = []
   if (isSmall) flags.push('--small')
   else if (small) flags.push(`--small ${small.join()}`)
   if (directory.name !== (isSmall ? SMALL_CLUSTER : 'default')) flags.push(`--name ${directory.name}`)
   if (mine) flags.push(`--mine ${mine}`)
+  if (watch) flags.push('--watch')
   if (runtime === 'fake') flags.push('--runtime fake')
   return flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
 }

@@ -68,6 +68,8 @@ export interface KubeletOptions {
   readonly evictionHard?: Thresholds | undefined
   /** When to delete images that no pod uses. Absent: never. */
   readonly imageThresholds?: ImageThresholds | undefined
+  /** The number of pods that the node has room for. */
+  readonly maxPods?: number | undefined
   /** Tests set the free resources of the node. */
   readonly evictionSignals?: EvictionOptions['signals']
   /** Ends all pods when the kubelet stops. Absent: they keep running. */
@@ -103,8 +105,8 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
     containerRuntimeVersion: `${runtimeName}://${runtimeVersion}`,
   })
   const recorder = createEventRecorder({ client, clock, log, component: 'kubelet', host: nodeName })
-  const { secondNetwork } = options
-  const reporter = startNodeReporter({ client, machine, secondNetwork, clock, log, recorder })
+  const { secondNetwork, maxPods } = options
+  const reporter = startNodeReporter({ client, machine, secondNetwork, maxPods, clock, log, recorder })
 
   // 2. The workers, one for each pod: all that is done to pods is done by them.
   const services = startListWatch<Service>({ client, resource: resources.services, clock, log })

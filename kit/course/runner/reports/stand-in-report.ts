@@ -12,28 +12,6 @@ export function unwrittenSteps(root: string, lab: Lab, among: readonly Step[] = 
 }
 
 /**
- * Before a cluster starts with a learner's labs: a sentence for each begun lab, with the steps in which their code runs.
- *
- * @param isSmall whether the cluster runs the small component of this lab
- */
-export function ownSteps(mine: string | undefined, isSmall: (lab: number) => boolean, root = repositoryRoot): string[] {
-  const own = parseMine(mine, root)
-  if (own.length === 0) return []
-  const labs = readCatalog(root).filter(({ number }) => own.includes(number))
-  return labs.flatMap((lab) => {
-    const among = isSmall(lab.number) ? smallSteps(lab) : courseSteps(lab)
-    const begun = new Set(readLabParts(root, lab).flatMap(({ step, written }) => (written ? [step] : [])))
-    const unwritten = unwrittenSteps(root, lab, among)
-    const finished = among.filter((step) => !unwritten.includes(step))
-    const partly = unwritten.filter(({ id }) => begun.has(id))
-    const places: string[] = []
-    if (finished.length > 0) places.push(`in ${namesOf(lab, finished)}`)
-    if (partly.length > 0) places.push(`in parts of ${namesOf(lab, partly)}`)
-    return places.length > 0 ? `Lab ${lab.number} (${lab.title}): your code runs ${places.join(', and ')}.` : []
-  })
-}
-
-/**
  * For a cluster that runs a learner's labs: a sentence for each lab that is not finished.
  *
  * @param isSmall whether the cluster runs the small component of this lab

@@ -18,7 +18,7 @@ import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { type Machine, type NotReadyReasons, newNode, nodeConditions, renewedLease } from '#kubelet/node-status.ts'
 import { isStoredAs } from '../status/is-stored-as.ts'
 import { type NodeNetwork, withSecondNetwork } from './dual-stack.ts'
-import { withResourcesOfOthers } from './node-resources.ts'
+import { withMaxPods, withResourcesOfOthers } from './node-resources.ts'
 import { type NodePressure, withPressure } from './pressure-conditions.ts'
 
 export const LEASE_PERIOD_MS = 10_000
@@ -33,6 +33,7 @@ export interface NodeReporterOptions {
   readonly client: ApiClient
   readonly machine: Machine
   readonly secondNetwork?: NodeNetwork | undefined
+  readonly maxPods?: number | undefined
   readonly clock: Clock
   readonly log: Log
   readonly recorder: EventRecorder
@@ -58,7 +59,7 @@ export function startNodeReporter(options: NodeReporterOptions) {
     const previous = current?.status?.conditions ?? []
     const calm = nodeConditions(previous, notReady, clock.now())
     const conditions = withPressure(calm, previous, pressure, clock.now())
-    const wanted = withSecondNetwork(newNode(machine, conditions), options.secondNetwork)
+    const wanted = withMaxPods(withSecondNetwork(newNode(machine, conditions), options.secondNetwork), options.maxPods)
     const wasReady = current?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
     const status = {
       ...current?.status,

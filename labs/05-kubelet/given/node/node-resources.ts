@@ -3,10 +3,11 @@
  *
  * Source: kubernetes `pkg/kubelet/nodestatus/setters.go` (MachineInfo); "Reserve compute resources for system daemons".
  */
-import type { NodeStatus } from '#kit/api/objects.ts'
+import type { Node, NodeStatus } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 
-const MAX_PODS = 110
+/** The default of `--max-pods`. */
+export const MAX_PODS = 110
 /** The memory that is reserved: with less free memory, upstream's kubelet evicts pods. */
 const RESERVED_MEMORY_BYTES = 100 * 1024 * 1024
 /** The same for the disk, as a fraction; a 32-bit float, because upstream's is. */
@@ -49,7 +50,16 @@ export function withResourcesOfOthers(own: Resources, current: Resources = {}): 
   return { capacity: { ...own.capacity, ...added }, allocatable: { ...own.allocatable, ...added } }
 }
 
-/** The same as numbers, for calculations. */
+/** The scheduler sends the node no more pods than this. Those that it has already are not affected. */
+export function withMaxPods(node: Node, maxPods = MAX_PODS): Node {
+  if (maxPods === MAX_PODS) return node
+  const pods = String(maxPods)
+  const capacity = { ...node.status?.capacity, pods }
+  const allocatable = { ...node.status?.allocatable, pods }
+  return { ...node, status: { ...node.status, capacity, allocatable } }
+}
+
+/** The allocatable resources as numbers, for calculations. */
 export function allocatableOf(machine: Hardware): { cpuMillicores: number; memoryBytes: number } {
   const { allocatable } = nodeResources(machine)
   return { cpuMillicores: cpuMillicores(allocatable?.cpu ?? 0), memoryBytes: memoryBytes(allocatable?.memory ?? 0) }

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { readUpFlags } from './cluster-options.ts'
+
+it.each([
+  ['--watch', 'name your labs'],
+  ['--watch --mine 3 --detach', 'needs this terminal'],
+  ['--watch --mine 3 --in-process', 'restarting single processes'],
+])('npm start -- %s is refused with the reason', (flags, reason) => {
+  expect(() => readUpFlags(flags.split(' '))).toThrow(reason)
+})

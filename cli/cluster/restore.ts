@@ -1,0 +1,41 @@
+/** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1 or 2 ran. */
+import { clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import { dateOfCopy, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
+import { readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
+import { volumeOf } from '#cluster/host/host-volume.ts'
+import { runChoreOnData } from '#cluster/host/volume-data.ts'
+import { orphanedComponents, runningState } from '#cluster/processes/running-state.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
+
+/** @param wanted the name of a copy, or empty for the newest one */
+export async function restore({ name }: { name: string }, wanted: string): Promise<void> {
+  const directory = clusterDirectory(name)
+  const command = (words: string) => `npm run cluster -- ${words}${nameFlag(name)}`
+  if ((await runningState(directory)) || (await orphanedComponents(directory)).length > 0) {
+    throw new UsageError(`The cluster "${name}" is running. Stop it first: ${command('down')}`)
+  }
+  const wayBack = readWayBack(directory)
+  const volume = wayBack?.inVolume ? volumeOf(directory) : undefined
+  const { restored, setAside, copies }: RestoreResult = volume
+    ? JSON.parse(await runChoreOnData(createEngineClient(), directory, volume.name, 'restore-etcd', wanted))
+    : restoreEtcdData(directory.data, wanted || undefined)
+  const others = copies
+    .filter((copy) => copy !== restored && copy !== setAside)
+    .map((copy) => `    ${dateOfCopy(copy)}: ${command(`restore ${copy}`)}`)
+
+  if (copies.length === 0) {
+    throw new UsageError(
+      `The cluster "${name}" has no copy of its data. A copy is made when your lab 1 or 2 starts on existing data.\n` +
+        `To begin with an empty cluster: ${command('down --delete-data')}`,
+    )
+  }
+  if (!restored)
+    throw new UsageError([`There is no copy "${wanted}", so nothing has changed. Choose one:`, ...others].join('\n'))
+  if (wayBack) recordWayBack(directory, { ...wayBack, isLatestRun: false })
+  console.log(`The cluster "${name}" has its objects of ${dateOfCopy(restored)} again. You can start it now.`)
+  console.log('The files in its volumes have not changed.')
+  if (setAside)
+    console.log(`The data that it had until now is set aside. To undo this: ${command(`restore ${setAside}`)}`)
+  if (others.length > 0) console.log(['If this copy is damaged, too, choose another one:', ...others].join('\n'))
+}

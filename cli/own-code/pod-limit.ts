@@ -1,0 +1,56 @@
+/** Under `--watch`, each draft of a controller runs, and one that never counts its pods creates them without end. */
+import { MAX_PODS_UNDER_WATCH } from '#cluster/components/components.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { startListWatch } from '#kit/client/list-watch.ts'
+import { silentLog } from '#kit/contracts/log.ts'
+
+const MANY_PODS = 100
+const COUNT_EVERY_MS = 1_000
+
+export function watchPodCount(kubeconfig: string, hasLimit: boolean, stopping: AbortSignal): void {
+  const client = createApiClient(loadKubeconfig(kubeconfig), 'pod-count')
+  const pods = startListWatch<Pod>({ client, resource: resources.pods, log: silentLog })
+  const warningsFor = createPodWarnings(hasLimit)
+  const timer = setInterval(() => {
+    for (const warning of warningsFor(pods.list())) console.log(paint.open(warning))
+  }, COUNT_EVERY_MS)
+  stopping.addEventListener('abort', () => {
+    clearInterval(timer)
+    pods.stop()
+    client.close()
+  })
+}
+
+/** Returns a function that gives the warnings that are new. */
+export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => string[] {
+  let fullNodes: string[] = []
+  let hasWarnedOfMany = false
+  return (pods) => {
+    const before = fullNodes
+    fullNodes = hasLimit ? findFullNodes(pods) : []
+    const warnings = fullNodes
+      .filter((node) => !before.includes(node))
+      .map((node) => `${node} has reached its limit: under --watch, a node has room for ${MAX_PODS_UNDER_WATCH} pods.`)
+    if (pods.length > MANY_PODS && !hasWarnedOfMany) {
+      hasWarnedOfMany = true
+      warnings.push(
+        `The cluster has more than ${MANY_PODS} pods. If you have not asked for so many, a controller may be ` +
+          'creating them without end. Save a repair, or stop the cluster with Ctrl-C.',
+      )
+    }
+    return warnings
+  }
+}
+
+function findFullNodes(pods: readonly Pod[]): string[] {
+  const counts = new Map<string, number>()
+  for (const { spec, status } of pods) {
+    const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed'
+    if (spec?.nodeName && !hasEnded) counts.set(spec.nodeName, (counts.get(spec.nodeName) ?? 0) + 1)
+  }
+  return [...counts].flatMap(([node, count]) => (count >= MAX_PODS_UNDER_WATCH ? node : []))
+}

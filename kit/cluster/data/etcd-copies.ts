@@ -1,0 +1,90 @@
+/**
+ * Copies of the data of all etcd members, in `data/etcd-copies/<time>/`. No member may run while one is made or restored.
+ * Nothing here reads the data, so it works whatever the learner's code has written.
+ *
+ * Guarantee: a copy gets its name only when it is complete, and a restore deletes nothing.
+ */
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
+
+export interface RestoreResult {
+  /** Undefined if there is no such copy. */
+  readonly restored?: string | undefined
+  /** The name under which the data is kept that the cluster had until now. */
+  readonly setAside?: string | undefined
+  /** All copies, the oldest first. */
+  readonly copies: readonly string[]
+}
+
+/** Damage cannot be detected, so the newer copies may all have it. That is why the oldest one is kept, too. */
+const NEWEST_KEPT = 2
+const COPY_NAME = /^(\d{4}-\d\d-\d\d)-(\d\d)(\d\d)(\d\d)(-set-aside)?$/
+const SET_ASIDE = '-set-aside'
+
+/** Returns the copy's name, or undefined if the cluster has no data yet. */
+export function copyEtcdData(data: string, nowMs = Date.now()): string | undefined {
+  if (membersIn(data).length === 0) return undefined
+  const older = automaticCopies(data)
+  const name = freeName(data, nowMs, '')
+  renameSync(copyToDraft(data, data), folderOf(data, name))
+  for (const copy of [...older, name].slice(1, -NEWEST_KEPT)) rmSync(folderOf(data, copy), { recursive: true })
+  return name
+}
+
+/** @param wanted the name of a copy. Default: the newest one that a start has made */
+export function restoreEtcdData(data: string, wanted?: string, nowMs = Date.now()): RestoreResult {
+  const restored = wanted ?? automaticCopies(data).at(-1)
+  if (!restored || !listCopies(data).includes(restored)) return { copies: listCopies(data) }
+  // This comes first, because it is the step that a full disk stops.
+  const draft = copyToDraft(data, folderOf(data, restored))
+  const setAside = membersIn(data).length > 0 ? freeName(data, nowMs, SET_ASIDE) : undefined
+  if (setAside) moveMembers(data, folderOf(data, setAside))
+  moveMembers(draft, data)
+  rmSync(draft, { recursive: true })
+  return { restored, setAside, copies: listCopies(data) }
+}
+
+/** In the user's time zone. The name itself has UTC, so that names sort by time. */
+export function dateOfCopy(name: string): string {
+  const date = new Date(name.replace(COPY_NAME, '$1T$2:$3:$4Z'))
+  return date.toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'medium' })
+}
+
+function folderOf(data: string, name = ''): string {
+  return join(data, 'etcd-copies', name)
+}
+
+function listCopies(data: string): string[] {
+  return namesIn(folderOf(data), COPY_NAME)
+}
+
+function automaticCopies(data: string): string[] {
+  return listCopies(data).filter((name) => !name.endsWith(SET_ASIDE))
+}
+
+function membersIn(folder: string): string[] {
+  return namesIn(folder, /^etcd-\d$/)
+}
+
+function namesIn(folder: string, pattern: RegExp): string[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).filter((name) => pattern.test(name)).sort()
+}
+
+function freeName(data: string, timeMs: number, ending: string): string {
+  const name = new Date(timeMs).toISOString().slice(0, 19).replace('T', '-').replaceAll(':', '') + ending
+  return existsSync(folderOf(data, name)) ? freeName(data, timeMs + 1000, ending) : name
+}
+
+function copyToDraft(data: string, from: string): string {
+  const draft = folderOf(data, 'draft')
+  rmSync(draft, { recursive: true, force: true })
+  mkdirSync(draft, { recursive: true, mode: 0o700 })
+  for (const member of membersIn(from)) cpSync(join(from, member), join(draft, member), { recursive: true })
+  return draft
+}
+
+function moveMembers(from: string, to: string): void {
+  mkdirSync(to, { recursive: true, mode: 0o700 })
+  for (const member of membersIn(from)) renameSync(join(from, member), join(to, member))
+}

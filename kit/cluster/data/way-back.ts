@@ -1,0 +1,50 @@
+/**
+ * A mistake in lab 1 or 2 can damage a cluster's data, and often without any error. This record says that such code
+ * has run on the data, and which copy (`etcd-copies.ts`) is from the time before.
+ */
+import { join } from 'node:path'
+import { type ClusterDirectory, nameFlag, readJsonFile, writeJsonFile } from './cluster-directory.ts'
+import { dateOfCopy } from './etcd-copies.ts'
+
+export const LABS_THAT_STORE: readonly number[] = [1, 2]
+
+export interface WayBack {
+  /** The learner's labs that have run on the data. */
+  readonly labs: readonly number[]
+  /** Absent if the cluster began with their code. */
+  readonly copy?: string | undefined
+  /** The data lies in the cluster's Docker volume, and not in its folder. */
+  readonly inVolume: boolean
+  /** Since then, the cluster has neither become ready without that code, nor been restored. */
+  readonly isLatestRun: boolean
+}
+
+export function readWayBack(directory: ClusterDirectory): WayBack | undefined {
+  const record = readJsonFile<WayBack>(recordFile(directory))
+  return Array.isArray(record?.labs) ? record : undefined
+}
+
+export function recordWayBack(directory: ClusterDirectory, wayBack: WayBack): void {
+  writeJsonFile(recordFile(directory), wayBack)
+}
+
+/** @param condition when to take the way back: "If objects are missing" */
+export function describeWayBack({ labs, copy }: WayBack, cluster: string, condition: string): string {
+  const risk = `Your code of lab ${labs.join(' and ')} has run on the data of this cluster, and a mistake there can damage it.`
+  const command = (words: string) => `    npm run cluster -- ${words}${nameFlag(cluster)}`
+  const way = copy
+    ? [
+        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before that code ran:`,
+        command('down'),
+        command(`restore ${copy}`),
+      ]
+    : [
+        `The cluster began with that code, so there is no copy. ${condition}, delete the data:`,
+        command('down --delete-data'),
+      ]
+  return [risk, ...way].join('\n')
+}
+
+function recordFile({ root }: ClusterDirectory): string {
+  return join(root, 'way-back.json')
+}

@@ -1,0 +1,120 @@
+/**
+ * Which of the learner's parts a cluster really runs. A written part does not run if its class is unfinished, if only
+ * unwritten parts would call it, or if no component uses its step. The bundles tell: see `BundledCode`.
+ */
+import { basename } from 'node:path'
+import { listed } from '#kit/counted.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { parseMine } from '#loading/component-sources.ts'
+import { courseSteps, type Lab, namesOf, readCatalog } from '../../catalog.ts'
+import { readCode, readNotes } from '../../passes/note-file.ts'
+import { isCurrent } from '../../passes/pass-note.ts'
+import { readLabParts, tasksOf } from '../parts/parts.ts'
+import type { LabPart } from '../parts/written-parts.ts'
+
+type RunningPart = LabPart & { readonly runs: boolean }
+
+/**
+ * For the start of a cluster: what there is to say about each begun lab.
+ *
+ * @param isSmall whether the cluster runs the small component of this lab
+ * @param functions those that the components can call
+ */
+export function ownSteps(
+  mine: string | undefined,
+  isSmall: (lab: number) => boolean,
+  functions: readonly string[],
+  root = repositoryRoot,
+): string[] {
+  const own = parseMine(mine, root)
+  const labs = own.length === 0 ? [] : readCatalog(root).filter(({ number }) => own.includes(number))
+  return labs.flatMap((lab) => {
+    const steps = isSmall(lab.number) ? lab.steps.filter(({ whole }) => whole) : courseSteps(lab)
+    const parts = runningParts(root, lab, functions).filter(({ step }) => steps.some(({ id }) => id === step))
+    const stepsWhere = (holds: (ofStep: RunningPart[]) => boolean) =>
+      steps.filter(({ id }) => holds(parts.filter(({ step }) => step === id)))
+    const running = stepsWhere((ofStep) => ofStep.some(({ runs }) => runs))
+    const written = stepsWhere((ofStep) => ofStep.length > 0 && ofStep.every(({ written }) => written))
+    const finished = running.filter((step) => written.includes(step))
+    const partly = running.filter((step) => !written.includes(step))
+    const unused = written.filter((step) => !running.includes(step))
+    const texts = readCode(root, lab.name)
+    const notes = readNotes(root, lab.name).filter((note) => isCurrent(note, (path) => texts.get(path)))
+    const untested = finished.filter(({ id }) => !notes.some(({ step }) => step === id))
+
+    const places: string[] = []
+    if (finished.length > 0) places.push(`in ${namesOf(lab, finished)}`)
+    if (partly.length > 0) places.push(`in parts of ${namesOf(lab, partly)}`)
+    const sentences = places.length > 0 ? [`your code runs ${places.join(', and ')}.`] : []
+    if (unused.length > 0) sentences.push(`no component of this cluster uses your code of ${namesOf(lab, unused)}.`)
+    if (untested.length > 0) {
+      const command = `npm run lab ${untested.length === 1 || untested[0]!.whole ? untested[0]!.id : lab.number}`
+      sentences.push(`your present code of ${namesOf(lab, untested)} has not passed "${command}" yet.`)
+    }
+    const ofUnfinished = parts.filter(({ step }) => !written.some(({ id }) => id === step))
+    return [...sentences.map((sentence) => `Lab ${lab.number} (${lab.title}): ${sentence}`), ...whyIdle(ofUnfinished)]
+  })
+}
+
+/**
+ * After a save: why begun parts in these files do not run, and whether that holds for all their parts.
+ *
+ * @param files of one lab, from the root
+ */
+export function idleParts(
+  files: readonly string[],
+  functions: readonly string[],
+): { notes: string[]; isAllIdle: boolean } {
+  const parts = runningParts(repositoryRoot, labOf(files[0]!)!, functions).filter(({ file }) => files.includes(file))
+  return { notes: whyIdle(parts), isAllIdle: parts.length > 0 && parts.every(({ runs }) => !runs) }
+}
+
+/** Whether this function is one that learners write, and not one that their file came with. */
+export function isPart(name: string): boolean {
+  const lab = labOf(name)
+  return lab !== undefined && tasksOf(repositoryRoot, lab).some((task) => !task.isChore && isNameOf(name, task, lab))
+}
+
+/** The learner may have moved a part into a helper file. But another step's file may have a function of the same name. */
+function isNameOf(name: string, part: Pick<LabPart, 'file' | 'symbol'>, lab: Lab): boolean {
+  const [file = '', symbol] = name.split(':')
+  const folder = `labs/${lab.name}/src/`
+  if (symbol !== part.symbol || !file.startsWith(folder)) return false
+  return file === part.file || lab.steps.every(({ files }) => !files.includes(file.slice(folder.length)))
+}
+
+let catalog: readonly Lab[] | undefined
+
+function labOf(path: string): Lab | undefined {
+  catalog ??= readCatalog()
+  return catalog.find(({ name }) => path.startsWith(`labs/${name}/`))
+}
+
+function runningParts(root: string, lab: Lab, functions: readonly string[]): RunningPart[] {
+  return readLabParts(root, lab).map((part) => ({
+    ...part,
+    runs: part.written && functions.some((name) => isNameOf(name, part, lab)),
+  }))
+}
+
+function whyIdle(parts: readonly RunningPart[]): string[] {
+  const ownerOf = ({ symbol }: LabPart) => symbol.split('.')[0]!
+  const idle = parts.filter(({ runs, written, hasLeftoverThrow }) => !runs && (written || hasLeftoverThrow))
+  const sentences = idle.map((part) => {
+    if (!part.written) {
+      return `Your ${part.symbol} does not run while it has the stub's throw, in line ${part.line} of ${basename(part.file)}.`
+    }
+    const unwritten = parts.filter(({ file, written }) => file === part.file && !written)
+    const methods = unwritten
+      .filter((each) => ownerOf(each) === ownerOf(part))
+      .map(({ symbol }) => symbol.split('.')[1]!)
+    if (methods.length > 0) {
+      return `Your ${ownerOf(part)} runs once ${listed(methods)} ${methods.length === 1 ? 'is' : 'are'} written.`
+    }
+    const unused = `Nothing in this cluster calls your ${ownerOf(part)}.`
+    const standIns = [...new Set(unwritten.map(ownerOf))]
+    if (standIns.length === 0) return unused
+    return `${unused} Our code stands in for ${listed(standIns)}, and does not use your functions in the same file.`
+  })
+  return [...new Set(sentences)]
+}

@@ -1,0 +1,92 @@
+/**
+ * Runs first in a program that is bundled with `--mine`, and reports what the learner's code does. All reports go into
+ * the component's log, because that also leaves a container. `cli/own-code/log-reader.ts` reads them. After its time,
+ * a line has one of these forms:
+ *
+ *     yours loaded
+ *     yours called labs/03-scheduler/src/queue.ts:SchedulingQueue.add
+ *     yours printed node-1 gets 75
+ *     yours blocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
+ *     yours unblocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
+ */
+import { basename } from 'node:path'
+import { createLog, PLACE_OF_BUG } from '#kit/contracts/log.ts'
+import { watchBlockingLoops } from './blocking-loops.ts'
+import type { LoopPlace } from './loop-limit.ts'
+
+const TICK_MS = 250
+/** No timer fires during an endless loop, so one that prints cannot fill the disk. */
+const MAX_LINES_PER_TICK = 500
+/** A line of `createLog`, or a warning of Node. */
+const NOT_THE_LEARNERS = /^(\d{4}-\d\d-\d\dT\S+ (info |warn |error) |\(node:\d+\) )/
+
+const writeToLog = process.stderr.write.bind(process.stderr)
+const called = new Set<string>()
+let printedLines = 0
+/** The learner's code is about to write a line with the component's `log`. */
+let isOwnLogLine = false
+
+const loops = watchBlockingLoops({
+  onBlocked: (place) => report(`blocked ${describe(place)}`),
+  onEnded: (place) => report(`unblocked ${describe(place)}`),
+  nowMs: () => performance.now(),
+  cpuMs() {
+    const { user, system } = process.cpuUsage()
+    return (user + system) / 1000
+  },
+})
+
+Object.assign(globalThis, { startLoop: loops.startLoop, noteCall, noteLog })
+process.stdout.write = write
+process.stderr.write = write
+process.on('uncaughtException', endIfStillLoading)
+setInterval(() => {
+  loops.tick()
+  printedLines = 0
+}, TICK_MS).unref()
+report('loaded')
+
+function report(text: string): void {
+  writeToLog(`${new Date().toISOString()} yours ${text}\n`)
+}
+
+function describe({ symbol, file, line }: LoopPlace): string {
+  return `${symbol ? `in ${symbol}` : 'at the top level'} (${file}:${line})`
+}
+
+function noteCall(name: string): void {
+  if (called.has(name)) return
+  called.add(name)
+  report(`called ${name}`)
+}
+
+function noteLog(message: unknown): unknown {
+  isOwnLogLine = true
+  return message
+}
+
+function write(chunk: string | Uint8Array, ...rest: unknown[]): boolean {
+  const text = Buffer.from(chunk).toString().replace(/\n$/, '')
+  if (isOwnLogLine && !PLACE_OF_BUG.test(text)) print(text.replace(/^\d{4}-\S+ /, ''))
+  else if (NOT_THE_LEARNERS.test(text)) writeToLog(chunk)
+  else print(text)
+  isOwnLogLine = false
+  const callback = rest.at(-1)
+  if (typeof callback === 'function') callback(null)
+  return true
+}
+
+function print(text: string): void {
+  for (const line of text.split('\n')) {
+    printedLines++
+    if (printedLines <= MAX_LINES_PER_TICK) report(`printed ${line}`)
+    if (printedLines === MAX_LINES_PER_TICK + 1) report('printed … lines are left out here, because they come too fast')
+  }
+}
+
+/** The top level of a file runs before the program has its own handler. Node would print a line of the bundle. */
+function endIfStillLoading(error: unknown): void {
+  if (process.listenerCount('uncaughtException') > 1) return
+  createLog(basename(process.argv[1]!, '.mjs')).error('could not start', error)
+  process.exit(1)
+}
