@@ -73,3 +73,8 @@ it('of a cluster on another machine, it shows what the API server knows', () => 
   ])
   expect(describeComponents(remote).some(({ canBeKilled }) => canBeKilled)).toBe(false)
 })
+
+it("marks the components that run the learner's code", () => {
+  const components = describeComponents({ ...seen, isMine: ({ pid }) => pid === 5 })
+  expect(components.filter(({ isMine }) => isMine).map(({ name }) => name)).toEqual(['kube-scheduler'])
+})

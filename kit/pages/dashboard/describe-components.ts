@@ -4,8 +4,8 @@
  * A process that runs may still do nothing. So where a component reports its health, that report counts: members answer for etcd, the
  * API server answers itself, a node's condition `Ready` speaks for its kubelet, and a fresh Lease for the scheduler and the controllers.
  */
-import type { Program } from '#cluster/components/components.ts'
-import type { ClusterState } from '#cluster/data/cluster-state.ts'
+import { type Program, programOf } from '#cluster/components/component-list.ts'
+import type { ClusterState, ComponentState } from '#cluster/data/cluster-state.ts'
 import type { Lease, Node } from '#kit/api/objects.ts'
 import type { ComponentView, Health } from './cluster-view.ts'
 
@@ -20,6 +20,7 @@ export interface Observations {
   readonly processes: ClusterState['components'] | undefined
   /** A small member answers no such questions, and a small scheduler or controller has no Lease. */
   readonly small?: readonly Program[] | undefined
+  readonly isMine?: ((component: ComponentState) => boolean) | undefined
   readonly isAlive: (pid: number) => boolean
   /** By the member's name. Undefined: it did not answer. */
   readonly members: ReadonlyMap<string, MemberReport | undefined>
@@ -37,12 +38,13 @@ const WITH_LEASE: readonly Program[] = ['kube-scheduler', 'kube-controller-manag
 
 export function describeComponents(seen: Observations): ComponentView[] {
   if (!seen.processes) return describeRemote(seen)
-  return Object.entries(seen.processes).map(([name, { pid, restarts, stopped }]) => {
+  return Object.entries(seen.processes).map(([name, component]) => {
+    const { pid, restarts, stopped } = component
     const runs = pid !== undefined && seen.isAlive(pid)
     const report: Report = runs
       ? reportOf(name, seen)
       : { health: 'unhealthy', says: stopped ? 'stopped' : 'starting again' }
-    return { ...viewOf(name, report), restarts, canBeKilled: runs }
+    return { ...viewOf(name, report), restarts, canBeKilled: runs, isMine: seen.isMine?.(component) }
   })
 }
 
@@ -61,11 +63,6 @@ function viewOf(name: string, report: Report): Omit<ComponentView, 'restarts' | 
   const state = ({ healthy: 'running', unhealthy: 'down', unknown: undefined } as const)[report.health]
   const node = /^(?:kubelet|kube-proxy)-(.+)$/.exec(name)?.[1]
   return { name, program: programOf(name), node, state, ...report }
-}
-
-/** "etcd-1" is a process of the program `etcd`. */
-function programOf(name: string): Program {
-  return name.replace(/^(etcd|kubelet|kube-proxy)-.*$/, '$1') as Program
 }
 
 function reportOf(name: string, seen: Observations): Report {

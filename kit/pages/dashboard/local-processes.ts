@@ -1,4 +1,5 @@
 /** The processes of a cluster that runs on this machine. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROGRAMS, sourceOf } from '#cluster/components/components.ts'
@@ -8,6 +9,7 @@ import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { killComponent } from '#cluster/operations/control-component.ts'
 import { noSuchComponent } from '#cluster/processes/running-state.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
+import { isPart } from '#course/runner/reports/running-parts.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { processExists } from '#kit/system/processes.ts'
 import type { MemberReport } from './describe-components.ts'
@@ -25,6 +27,7 @@ export function localProcesses(directory: ClusterDirectory): Processes {
       const labs = state()?.small
       return PROGRAMS.filter((program) => sourceOf(program, labs) !== program)
     },
+    isMine: ({ code }) => code?.functions.some(isPart) ?? false,
     isAlive(pid) {
       // A process in a container lives as long as its supervisor lists it.
       const { container, supervisorPid = pid } = state() ?? {}

@@ -1,6 +1,6 @@
 /** What the dashboard can do beyond the API: look at the processes behind it, and end them. */
 import type { Program } from '#cluster/components/components.ts'
-import type { ClusterState } from '#cluster/data/cluster-state.ts'
+import type { ClusterState, ComponentState } from '#cluster/data/cluster-state.ts'
 import type { MemberReport } from './describe-components.ts'
 
 export interface Processes {
@@ -8,6 +8,8 @@ export interface Processes {
   components(): ClusterState['components'] | undefined
   /** The programs that are small ones. */
   small?(): readonly Program[]
+  /** Whether this component runs a function that the learner has written. */
+  isMine?(component: ComponentState): boolean
   isAlive(pid: number): boolean
   /** By the member's name. Undefined if the member cannot be asked. */
   askMembers(): Promise<ReadonlyMap<string, MemberReport | undefined> | undefined>

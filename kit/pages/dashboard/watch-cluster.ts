@@ -78,6 +78,7 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
       nodes: list<Node>(resources.nodes),
       processes: processes?.components(),
       small: processes?.small?.(),
+      isMine: processes?.isMine,
       isAlive: (pid) => processes?.isAlive(pid) ?? false,
     })
     // Before the first answers, a component only seems to be out.

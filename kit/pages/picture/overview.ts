@@ -23,6 +23,8 @@ export interface OverviewComponent {
   readonly says: string
   /** Absent if it is not known. */
   readonly isLeader?: boolean | undefined
+  /** It runs code that the learner has written. */
+  readonly isMine?: boolean | undefined
 }
 
 export interface OverviewNode {

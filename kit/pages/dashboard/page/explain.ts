@@ -35,9 +35,9 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
   }
 }
 
-function stateOf({ health, says, restarts }: ComponentView): string {
+function stateOf({ health, says, restarts, isMine }: ComponentView): string {
   const restarted = restarts > 0 ? ` It was restarted ${restarts} ${restarts === 1 ? 'time' : 'times'}.` : ''
-  return `${health === 'unknown' ? 'Its health is not known' : `It is ${health}`}: ${says}.${restarted}`
+  return `${health === 'unknown' ? 'Its health is not known' : `It is ${health}`}: ${says}.${isMine ? ' It runs your code.' : ''}${restarted}`
 }
 
 function componentActions({ name: component, canBeKilled }: ComponentView): Action[] {

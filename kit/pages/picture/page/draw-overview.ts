@@ -56,14 +56,20 @@ function drawBrain({ components, nodes, pods, objects }: Overview, caption: stri
     html(
       'div',
       { class: `box server ${server?.state ?? ''}` },
-      html('div', { class: 'heading' }, title, html('span', { class: 'caption' }, says)),
+      html('div', { class: 'heading' }, title, ownMark(server?.isMine), html('span', { class: 'caption' }, says)),
       html('div', { class: 'stored' }, ...stored),
     ),
   )
 }
 
-function drawClient({ name, state = 'running', says }: OverviewComponent): HTMLElement {
-  const box = button(componentId(name), `box ${state}`, html('b', {}, componentTitle(name)), html('small', {}, says))
+function drawClient({ name, state = 'running', says, isMine }: OverviewComponent): HTMLElement {
+  const box = button(
+    componentId(name),
+    `box ${state}`,
+    html('b', {}, componentTitle(name)),
+    html('small', {}, says),
+    ownMark(isMine),
+  )
   return html('div', { class: `client ${name}` }, box, html('i', { class: `wire ${state}` }))
 }
 
@@ -90,7 +96,13 @@ function drawEtcd(members: readonly OverviewComponent[]): HTMLElement {
     return labelled(dot, `${member.name}: ${member.says}`)
   })
   const heading = html('div', { class: 'members' }, html('b', {}, 'etcd'), ...dots)
-  const box = html('div', { class: `box etcd ${state}` }, heading, html('small', {}, says))
+  const box = html(
+    'div',
+    { class: `box etcd ${state}` },
+    heading,
+    html('small', {}, says),
+    ownMark(members.some(({ isMine }) => isMine)),
+  )
   return html('div', { class: 'client store' }, box, html('i', { class: `wire ${state}` }))
 }
 
@@ -98,9 +110,14 @@ function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, ove
   const agents = overview.components
     .filter(({ node }) => node === name)
     .map((agent) => {
-      const box = button(componentId(agent.name), `box ${agent.state ?? ''}`, agent.program)
+      const box = button(componentId(agent.name), `box ${agent.state ?? ''}`, agent.program, ownMark(agent.isMine))
       const wire = html('i', { class: `wire ${machine === 'on' ? (agent.state ?? '') : 'down'}` })
-      return html('div', { class: 'agent' }, wire, labelled(box, `${agent.program} of ${name}: ${agent.says}`))
+      return html(
+        'div',
+        { class: 'agent' },
+        wire,
+        labelled(box, `${agent.program} of ${name}: ${agent.says}${agent.isMine ? ', your code' : ''}`),
+      )
     })
   const says = machine === 'on' ? status : `${machine.replace('-', ' ')} · ${status}`
   const pods = overview.pods.filter(({ node }) => node === name)
@@ -135,6 +152,10 @@ function drawPod({ id, name, status, health }: OverviewPod, isNamed: boolean): H
 
 function drawObject({ id, kind, name, status, health }: OverviewObject): HTMLElement {
   return button(id, `chip object ${health}`, html('small', {}, kind), html('span', {}, name), html('small', {}, status))
+}
+
+function ownMark(isMine: boolean | undefined): HTMLElement | string {
+  return isMine ? html('span', { class: 'own-mark' }, 'your code') : ''
 }
 
 function planeTitle(title: string, meaning: string): HTMLElement {
