@@ -1,4 +1,5 @@
 /** Whole clusters, started as users start them: how long a start takes, and a pod. */
+
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { $ } from 'zx'
@@ -16,6 +17,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { hasTool } from '#testing/tools.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
+import { measureSaves } from './saves.ts'
 import { benchDirectory } from './stand.ts'
 
 const IMAGE = 'brain-and-muscle/demo:1'
@@ -26,12 +28,13 @@ const TIMEOUT_MS = 30_000
 export const cluster: Benchmark = {
   name: 'cluster',
   labs: [1, 2, 3, 4, 5, 6],
-  about: '`npm start` to all nodes Ready: 3 etcd members, 2 nodes, nothing there before',
+  about: '`npm start` to all nodes Ready: 3 etcd members, 2 nodes, nothing there before; and a save under `--watch`',
 
   async run(context) {
-    for (const runtime of ['fake', 'docker']) {
+    const runtimes = hasTool('docker') ? ['fake', 'docker'] : ['fake']
+    if (runtimes.length === 1) context.note('No Docker engine answers: only the fake runtime was measured.')
+    for (const runtime of runtimes) {
       if (runtime === 'docker') {
-        if (!hasTool('docker')) return context.note('No Docker engine answers: only the fake runtime was measured.')
         context.progress('making the images')
         await ensureImages(createDockerClient())
       }
@@ -42,6 +45,7 @@ export const cluster: Benchmark = {
         await stop()
       }
     }
+    await measureSaves(context, runtimes.at(-1)!)
   },
 }
 
