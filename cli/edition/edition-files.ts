@@ -50,6 +50,7 @@ const ROOT_FILES = [
   'docs/browser.md',
   'docs/incidents.md',
   'docs/cluster.md',
+  'docs/own-code.md',
   'docs/own-app.md',
   'docs/dashboard.md',
   'docs/compatibility.md',

@@ -60,6 +60,8 @@ export interface Core {
   readonly steps: readonly string[]
   /** What a learner has built at the end, in a few sentences. */
   readonly built: string
+  /** An edit of a line or two, and its effect in the running cluster. It is one paragraph, with code in backticks. */
+  readonly edit?: string | undefined
 }
 
 /** A sync program's copy, such as `03-scheduler 2`, is no lab. */
@@ -125,11 +127,11 @@ export function parseLab(name: string, yaml: string): Lab {
 /** A teacher's own lab.yaml may name no core. All its steps without a star are the core then. */
 function parseCore(value: unknown, steps: readonly Step[], wrong: (what: string) => Error): Core {
   const possible = steps.filter(({ star, whole }) => !star && !whole).map(({ id }) => id)
-  const { steps: ids = possible, built = '' } = record(value ?? {}, () => wrong('core must be a mapping'))
+  const { steps: ids = possible, built = '', edit } = record(value ?? {}, () => wrong('core must be a mapping'))
   if (!Array.isArray(ids) || !ids.every((id) => possible.includes(id))) {
     throw wrong(`the steps of the core must be a list of quoted ids, out of ${possible.join(', ')}`)
   }
-  return { steps: [...ids], built: String(built).trim() }
+  return { steps: [...ids], built: String(built).trim(), edit: edit?.toString().trim() }
 }
 
 /** A teacher's own step may have a list of hints, as in released versions. Its last one is the recipe. */

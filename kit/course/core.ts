@@ -39,7 +39,7 @@ export function labAfter(labs: readonly Lab[], lab: Lab): Lab | undefined {
 
 /** Runs the learner's code of a lab in a real cluster. */
 export function startCommand({ number }: Lab): string {
-  return `npm start -- --mine ${number}`
+  return `npm start -- --mine ${number} --watch`
 }
 
 /** "about 3 hours". Empty if the steps have no estimate. */

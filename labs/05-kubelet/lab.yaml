@@ -5,6 +5,11 @@ core:
   built: >-
     You have built the decisions of a kubelet. It compares each pod with what really runs, so it can be killed at any
     moment. It restarts a crashing container less and less often, and notices a container's end even if nobody saw it.
+  edit: >-
+    Let a container stay dead. Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Add `if
+    (status.containers.length > 0) return false` as the first line of `shouldRestart`, and save. Then end one server
+    with `kubectl exec deploy/shop -- kill 1`. In `kubectl get pods`, its pod stays Completed. Remove the line, and
+    the new kubelet restarts the container, although it never saw it end.
 steps:
   - id: "5.1"
     title: Node registration and heartbeats
