@@ -37,6 +37,8 @@ const loops = watchBlockingLoops({
 })
 
 Object.assign(globalThis, { startLoop: loops.startLoop, noteCall, noteLog })
+// In a container, the log is a pipe. Once that is full, Node would keep further lines until a blocking loop ends.
+Reflect.get(process.stderr, '_handle')?.setBlocking?.(true)
 process.stdout.write = write
 process.stderr.write = write
 process.on('uncaughtException', endIfStillLoading)

@@ -57,7 +57,8 @@ export async function ensurePrograms(options: BundleOptions): Promise<void> {
       plugins: [...(own ? [own.plugin] : []), withoutImportsAndExports, embedSchemas, smallDockerClient],
       sourcemap: 'linked',
       sourcesContent: false,
-      minifyWhitespace: true,
+      // A debugger without source maps shows the bundle's lines.
+      minifyWhitespace: !own,
     })
     for (const { path, contents } of files) replaceFile(path, contents)
     const launcher = readFileSync(join(import.meta.dirname, 'launcher.mjs'))

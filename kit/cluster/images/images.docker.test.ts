@@ -35,6 +35,10 @@ describeWith(['docker'], 'the images that the kit makes from programs of this ma
     expect(await docker.listImages({ filters: { reference: ['brain-and-muscle/broken'] } })).toEqual([])
   })
 
+  it('give the output of a command as text, even if it is JSON', async () => {
+    expect(JSON.parse((await run(DEMO_IMAGE, `echo '{"a": 1}'`)).output)).toEqual({ a: 1 })
+  })
+
   it('demo answers HTTP requests with its host name, on $PORT', async () => {
     const ask = 'wget -qO- http://127.0.0.1:8081/'
     const command = `PORT=8081 node /demo/server.mjs & until ${ask} 2>/dev/null; do sleep 0.05; done`

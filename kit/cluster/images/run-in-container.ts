@@ -40,7 +40,9 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
     const failure = `"${options.command[0]}" in a container of the image ${options.image} did not end`
     const { StatusCode: exitCode } = await withinLimit(ended, TIMEOUT_MS, failure)
     const output = await container.logs({ stdout: true, stderr: true })
-    return { exitCode, output: output.toString().replaceAll('\r\n', '\n') }
+    // dockerode parses output that happens to be JSON.
+    const text = Buffer.isBuffer(output) ? output.toString() : JSON.stringify(output)
+    return { exitCode, output: text.replaceAll('\r\n', '\n') }
   } finally {
     await container.remove({ force: true })
   }

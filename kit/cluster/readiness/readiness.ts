@@ -97,7 +97,7 @@ async function readProgress(client: ApiClient, { nodes, sinceMs }: ReadinessOpti
 }
 
 function inTime<Answer>(answer: Promise<Answer>): Promise<Answer> {
-  return withinLimit(answer, ANSWER_TIMEOUT_MS, 'no answer came')
+  return withinLimit(answer, ANSWER_TIMEOUT_MS, 'no answer came', '')
 }
 
 function isReady({ status }: Pick<Node, 'status'>): boolean {
