@@ -107,11 +107,37 @@ async function translate(folder: string, paths: readonly string[], options: Part
 function moduleOf(head: string, path: string, code: string, source: string): string {
   const imported = [...new Set([...code.matchAll(/\brequire\("([^"]+)"\)/g)].map(([, specifier]) => specifier!))]
   const exported = exportsOf(source).flatMap(({ name, isType }) => (isType ? [] : [name]))
-  const given = imported.map((specifier, index) => `'${specifier}': i${index}`).join(', ')
+  const { statements } = parseFile(path, source)
+  const given = imported
+    .map((specifier, index) => `'${specifier}': ${usedPartOf(`i${index}`, specifier, statements)}`)
+    .join(', ')
   return [
     head,
     ...imported.map((specifier, index) => `import * as i${index} from '${specifier}'`),
     `export const { ${exported.join(', ')} } = part('${path}', { ${given} })`,
     '',
   ].join('\n')
+}
+
+/**
+ * Code for an object with only those names that the source imports from another file of its lab. With the whole
+ * namespace, a bundle would keep all functions of a learner's file, and the cluster would say that they all run.
+ */
+function usedPartOf(
+  namespace: string,
+  specifier: string,
+  statements: ReturnType<typeof parseFile>['statements'],
+): string {
+  if (!specifier.startsWith('.')) return namespace
+  const getters: string[] = []
+  for (const statement of statements) {
+    if (!('source' in statement) || statement.source?.value !== specifier) continue
+    if (statement.type !== 'ImportDeclaration') return namespace
+    for (const each of statement.importKind === 'type' ? [] : statement.specifiers) {
+      if (each.type !== 'ImportSpecifier' || each.imported.type !== 'Identifier') return namespace
+      const { name } = each.imported
+      if (each.importKind !== 'type') getters.push(`get ${name}() { return ${namespace}.${name} }`)
+    }
+  }
+  return `{ ${getters.join(', ')} }`
 }

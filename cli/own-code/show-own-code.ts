@@ -1,7 +1,10 @@
 /** What the terminal of `npm start` does for `--mine` and `--watch`. */
+
 import type { StartedComponents } from '#cluster/boot/boot-options.ts'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { parseMine } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
+import { CodeLoader } from './code-loader.ts'
 import { followOwnCode } from './follow-logs.ts'
 import { watchPodCount } from './pod-limit.ts'
 import { watchSaves } from './watch-saves.ts'
@@ -15,12 +18,18 @@ export function showOwnCode(flags: UpFlags): (started: StartedComponents) => voi
   const { name, watch = false, runtime } = flags
   const directory = clusterDirectory(name)
   return (started) => {
-    const saves = watch ? watchSaves(directory, flags, started) : undefined
-    if (watch) watchPodCount(directory.kubeconfig, runtime === 'docker', started.stopping)
+    const loader = watch ? new CodeLoader(directory, flags, started) : undefined
+    if (loader) {
+      const labs = [...new Set(parseMine(flags.mine))].map((lab) => watchSaves(lab, name, loader, started))
+      started.controlSocket?.onLoadRequest(() => {
+        for (const lab of labs) lab.loadAnyway()
+      })
+      watchPodCount(directory.kubeconfig, runtime === 'docker', started.stopping)
+    }
     const write = watch ? console.log : console.error
     const components = () => started.supervisor.state().components
     const showNews = followOwnCode(directory, components, watch, (message) => write(CLEAR_LINE + message))
-    const timer = setInterval(() => saves?.isRestarting() || showNews(), FOLLOW_EVERY_MS)
+    const timer = setInterval(() => loader?.isRestarting || showNews(), FOLLOW_EVERY_MS)
     started.stopping.addEventListener('abort', () => clearInterval(timer))
   }
 }

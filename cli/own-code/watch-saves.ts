@@ -1,30 +1,24 @@
 /**
- * `npm start -- --mine 3 --watch`: loads each saved file into the components that contain it, and runs its tests.
- *
- * Guarantee: the programs on disk are bundled only from texts that were accepted here. So code that has a syntax error,
- * or fails the tests of lab 1 or 2, does not reach a component after a crash, a restart or a save in another lab.
+ * `npm start -- --mine 3 --watch`: after each save in a lab, loads its code and runs its tests. In labs 1 and 2, the
+ * tests come first. A newer save ends the work on the one before it.
  */
 import { statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { StartedComponents } from '#cluster/boot/boot-options.ts'
-import { bundlePrograms, codeOfProgram, programsInUse, runningFunctions } from '#cluster/components/bundle-programs.ts'
-import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import { nameFlag } from '#cluster/data/cluster-directory.ts'
 import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
-import { idleParts } from '#course/runner/reports/running-parts.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { counted, listed } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { checkSyntax } from '#loading/bundle.mjs'
-import { parseMine } from '#loading/component-sources.ts'
-import { listOwnFiles, type OwnTexts, outdatedFiles, ownFolders, readOwnTexts } from '#loading/own-texts.ts'
-import type { UpFlags } from '../cluster-options.ts'
+import { listOwnFiles, type OwnTexts, ownFolders, readOwnTexts } from '#loading/own-texts.ts'
+import type { CodeLoader, Save } from './code-loader.ts'
 import { runTests } from './run-tests.ts'
 
 export interface SaveWatch {
-  /** While this is true, the output of the new code must wait, so that it follows the line about the load. */
-  isRestarting(): boolean
+  /** Loads the lab's files without waiting for their tests. */
+  loadAnyway(): void
 }
 
 /** Notifications of the file system get lost when an editor saves by renaming, so we look at the files' times. */
@@ -33,142 +27,88 @@ const LOOK_EVERY_MS = 100
 const SETTLE_MS = 50
 /** The tests would take the CPU from a component that is starting. */
 const TESTS_WAIT_MS = 1_000
-const FIRST_LINE_TIMEOUT_MS = 30_000
 const MAX_NAMED_FILES = 3
 
-export function watchSaves(directory: ClusterDirectory, flags: UpFlags, started: StartedComponents): SaveWatch {
-  const { supervisor, controlSocket, stopping } = started
-  let accepted = started.texts
-  /** A program can contain several labs, so one load follows the other. */
-  let lastLoad: Promise<unknown> = Promise.resolve()
-  let isRestarting = false
+export function watchSaves(lab: number, cluster: string, loader: CodeLoader, started: StartedComponents): SaveWatch {
+  const folder = ownFolders(String(lab))[0]!
+  const testsFirst = LABS_THAT_STORE.includes(lab)
+  let seen = started.texts
+  /** A file stays here until a run of its tests has come to its end. */
+  const untested = new Set<string>()
+  let stamp: string | undefined
+  let current = new AbortController()
 
-  /** Returns a function that loads the lab's files without waiting for their tests. */
-  function watchLab(lab: number): () => void {
-    const [folder] = ownFolders(String(lab))
-    const isOfLab = (path: string) => path.startsWith(folder!)
-    const differences = (a: OwnTexts, b: OwnTexts) =>
-      [...new Set([...a.keys(), ...b.keys()])].filter((path) => isOfLab(path) && a.get(path) !== b.get(path))
-    let seen = accepted
-    let tested = accepted
-    let stamp: string | undefined
-    let current = new AbortController()
-
-    async function handleSave(signal: AbortSignal, isForced: boolean): Promise<void> {
-      const savedMs = performance.now()
-      await sleep(SETTLE_MS, undefined, { signal })
-      await lastLoad
-      if (signal.aborted || stamp !== stampOf(lab)) return
-      const texts = readOwnTexts(String(lab))
-      const changed = differences(accepted, texts)
-      const saved = differences(seen, texts)
-      const heading = isForced ? 'As you have asked:' : `${namesOfFiles(saved.length > 0 ? saved : changed)} saved.`
-      seen = texts
-      const testsFirst = LABS_THAT_STORE.includes(lab)
-      const test = (files: string[]) => runTests({ lab, files, signal, stopsAtFailure: testsFirst })
-      const refuse = (error: unknown) => {
-        if (signal.aborted) return false
-        console.log(`\n${heading} ${paint.bad('It is not loaded, and your earlier code still runs.')}`)
-        console.log(describeError(error))
-        return false
-      }
-      const loadInTurn = (start: string) => {
-        const others = () => [...accepted].filter(([path]) => !isOfLab(path))
-        const loading = lastLoad.then(() => load(new Map([...others(), ...texts]), changed, start, savedMs))
-        const isLoaded = loading.then(() => true, refuse)
-        lastLoad = isLoaded
-        return isLoaded
-      }
-
-      if (changed.length === 0) {
+  async function handleSave(signal: AbortSignal, isForced: boolean): Promise<void> {
+    const savedMs = performance.now()
+    await sleep(SETTLE_MS)
+    const loaded = await loader.loadedTexts()
+    if (isOutdated(signal)) return
+    const texts = readOwnTexts(String(lab))
+    const save = { texts, changed: differences(loaded, texts), savedMs }
+    const saved = differences(seen, texts)
+    seen = texts
+    const heading = isForced ? 'As you have asked:' : describeSave(saved.length > 0 ? saved : save.changed, texts)
+    try {
+      if (save.changed.length === 0) {
         if (saved.length > 0) console.log(`\n${heading} The cluster has this code already.`)
-      } else if (testsFirst && !isForced) {
-        const inUse = outdatedPrograms(texts).flatMap(({ files }) => files.filter(isOfLab))
-        if (!(await checkSyntax(inUse, texts).then(() => true, refuse))) return
-        console.log(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
-        const hasPassed = await test(changed)
-        // The tests have read the disk, so their result is about these texts only if nothing was saved since.
-        if (signal.aborted || stamp !== stampOf(lab)) return
-        if (hasPassed) await loadInTurn('')
-        else console.log(paint.open(notLoadedNote(directory.name)))
-      } else if (!(await loadInTurn(`\n${heading} `))) return
-
-      const untested = differences(tested, texts)
-      if (testsFirst || untested.length === 0) return
-      await sleep(TESTS_WAIT_MS, undefined, { signal })
-      await test(untested)
-      if (!signal.aborted) tested = texts
+      } else if (testsFirst && !isForced) await loadIfTestsPass(save, heading, signal)
+      else console.log(`\n${heading} ${await loader.load(save)}`)
+    } catch (error) {
+      const refusal = paint.bad('It is not loaded, and your earlier code still runs.')
+      if (!signal.aborted) console.log(`\n${heading} ${refusal}\n${describeError(error)}`)
+      return
     }
+    if (!testsFirst) await testAfterLoad(save, signal)
+  }
 
-    function startOver(isForced: boolean): void {
-      stamp = stampOf(lab)
-      current.abort()
-      current = new AbortController()
-      const { signal } = current
-      handleSave(signal, isForced).catch((error: unknown) => {
-        if (!signal.aborted) console.log(paint.bad(`Your save could not be handled: ${describeError(error)}`))
-      })
-    }
+  async function loadIfTestsPass(save: Save, heading: string, signal: AbortSignal): Promise<void> {
+    await loader.checkSyntax(save)
+    console.log(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
+    const hasPassed = await runTests({ lab, files: save.changed, signal, stopsAtFailure: true })
+    // The tests have read the disk, so their result is about these texts only if nothing was saved since.
+    if (isOutdated(signal)) return
+    console.log(hasPassed ? await loader.load(save) : paint.open(notLoadedNote(cluster)))
+  }
 
-    const timer = setInterval(() => stamp !== stampOf(lab) && startOver(false), LOOK_EVERY_MS)
-    stopping.addEventListener('abort', () => {
-      clearInterval(timer)
-      current.abort()
+  async function testAfterLoad({ changed }: Save, signal: AbortSignal): Promise<void> {
+    for (const file of changed) untested.add(file)
+    if (untested.size === 0) return
+    await sleep(TESTS_WAIT_MS, undefined, { signal })
+    await runTests({ lab, files: [...untested], signal, stopsAtFailure: false })
+    if (!signal.aborted) untested.clear()
+  }
+
+  function differences(a: OwnTexts, b: OwnTexts): string[] {
+    const paths = [...new Set([...a.keys(), ...b.keys()])]
+    return paths.filter((path) => path.startsWith(folder) && a.get(path) !== b.get(path))
+  }
+
+  /** After a newer save, this also starts the work on that one. */
+  function isOutdated(signal: AbortSignal): boolean {
+    if (!signal.aborted) lookForSave()
+    return signal.aborted
+  }
+
+  function lookForSave(): void {
+    if (stamp !== stampOf(lab)) startOver(false)
+  }
+
+  function startOver(isForced: boolean): void {
+    stamp = stampOf(lab)
+    current.abort()
+    current = new AbortController()
+    const { signal } = current
+    handleSave(signal, isForced).catch((error: unknown) => {
+      if (!isOutdated(signal)) console.log(paint.bad(`Your save could not be handled: ${describeError(error)}`))
     })
-    return () => startOver(true)
   }
 
-  function outdatedPrograms(texts: OwnTexts) {
-    return programsInUse(flags)
-      .map((program) => ({ program, files: outdatedFiles(codeOfProgram(directory, program, flags), texts) }))
-      .filter(({ files }) => files.length > 0)
-  }
-
-  /** Throws, and changes nothing, if the texts cannot be bundled. */
-  async function load(texts: OwnTexts, changed: readonly string[], start: string, savedMs: number): Promise<void> {
-    const programs = outdatedPrograms(texts).map(({ program }) => program)
-    if (programs.length > 0) await bundlePrograms(directory, flags, { programs, texts })
-    accepted = texts
-    const names = started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
-    const stopped = names.filter((name) => supervisor.state().components[name]?.stopped)
-    const restarted = names.filter((name) => !stopped.includes(name))
-    isRestarting = true
-    const results = await Promise.all(restarted.map(restart)).finally(() => {
-      isRestarting = false
-    })
-    if (stopping.aborted) return
-
-    const { notes, isAllIdle } = idleParts(changed, runningFunctions(directory, flags))
-    const sentences = stopped.map((name) => `${name} stays stopped, and gets this code when you start it.`)
-    const seconds = ((performance.now() - savedMs) / 1000).toFixed(1)
-    const [has, runs] = restarted.length === 1 ? ['has', 'runs'] : ['have', 'run']
-    const outcome = isAllIdle ? `${has} restarted` : `${runs} your new code`
-    if (names.length === 0) sentences.push('No component of this cluster contains this code.')
-    else if (results.includes(false)) sentences.unshift(`${listed(restarted)} ${has} not restarted yet.`)
-    else if (restarted.length > 0) sentences.unshift(`${listed(restarted)} ${outcome} (${seconds} s).`)
-    console.log(start + sentences.join(' '))
-    if (names.length > 0) for (const note of notes) console.log(paint.open(note))
-  }
-
-  /** Resolves with true when the new process has written its first line. */
-  async function restart(name: string): Promise<boolean> {
-    const codeNow = () => supervisor.state().components[name]?.code
-    const before = codeNow()
-    supervisor.reloadComponent(name)
-    const deadlineMs = performance.now() + FIRST_LINE_TIMEOUT_MS
-    while (performance.now() < deadlineMs && !stopping.aborted && !supervisor.state().components[name]?.stopped) {
-      const size = statSync(directory.logFile(name), { throwIfNoEntry: false })?.size ?? 0
-      if (codeNow() !== before && size > (codeNow()?.logOffset ?? 0)) return true
-      await sleep(20)
-    }
-    return false
-  }
-
-  const labs = [...new Set(parseMine(flags.mine))].map(watchLab)
-  controlSocket?.onLoadRequest(() => {
-    for (const loadAnyway of labs) loadAnyway()
+  const timer = setInterval(lookForSave, LOOK_EVERY_MS)
+  started.stopping.addEventListener('abort', () => {
+    clearInterval(timer)
+    current.abort()
   })
-  return { isRestarting: () => isRestarting }
+  return { loadAnyway: () => startOver(true) }
 }
 
 /** It changes whenever a file of the lab is written, added or removed. */
@@ -184,8 +124,10 @@ function stampOf(lab: number): string {
   }
 }
 
-function namesOfFiles(paths: readonly string[]): string {
-  return paths.length > MAX_NAMED_FILES ? counted(paths.length, 'file') : listed(paths.map((path) => basename(path)))
+function describeSave(paths: readonly string[], texts: OwnTexts): string {
+  const names =
+    paths.length > MAX_NAMED_FILES ? counted(paths.length, 'file') : listed(paths.map((path) => basename(path)))
+  return `${names} ${paths.some((path) => texts.has(path)) ? 'saved' : 'removed'}.`
 }
 
 function notLoadedNote(cluster: string): string {

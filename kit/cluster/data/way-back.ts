@@ -30,16 +30,16 @@ export function recordWayBack(directory: ClusterDirectory, wayBack: WayBack): vo
 
 /** @param condition when to take the way back: "If objects are missing" */
 export function describeWayBack({ labs, copy }: WayBack, cluster: string, condition: string): string {
-  const risk = `Your code of lab ${labs.join(' and ')} has run on the data of this cluster, and a mistake there can damage it.`
+  const risk = `This cluster has run with your files of lab ${labs.join(' and ')}, where a mistake can damage its data.`
   const command = (words: string) => `    npm run cluster -- ${words}${nameFlag(cluster)}`
   const way = copy
     ? [
-        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before that code ran:`,
+        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before they ran:`,
         command('down'),
         command(`restore ${copy}`),
       ]
     : [
-        `The cluster began with that code, so there is no copy. ${condition}, delete the data:`,
+        `The cluster began with them, so there is no copy. ${condition}, delete the data:`,
         command('down --delete-data'),
       ]
   return [risk, ...way].join('\n')

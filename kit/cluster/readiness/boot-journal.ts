@@ -82,7 +82,7 @@ export class BootJournal {
   diagnose(): Diagnosis {
     const { name } = this.#directory
     const { cause, remedy } = diagnose(this.#logs(), name) ?? {
-      cause: `No component logged an error, but ${this.progress}.`,
+      cause: `No component logged an error, but ${this.progress.replace(/\.$/, '')}.`,
       remedy: 'The machine may be very busy: try again, or with "--nodes 1 --etcd-members 1".',
     }
     if (!this.wayBack) return { cause, remedy }

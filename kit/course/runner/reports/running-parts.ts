@@ -48,8 +48,7 @@ export function ownSteps(
     const sentences = places.length > 0 ? [`your code runs ${places.join(', and ')}.`] : []
     if (unused.length > 0) sentences.push(`no component of this cluster uses your code of ${namesOf(lab, unused)}.`)
     if (untested.length > 0) {
-      const command = `npm run lab ${untested.length === 1 || untested[0]!.whole ? untested[0]!.id : lab.number}`
-      sentences.push(`your present code of ${namesOf(lab, untested)} has not passed "${command}" yet.`)
+      sentences.push(`your present code of ${namesOf(lab, untested)} has not passed "npm run lab" yet.`)
     }
     const ofUnfinished = parts.filter(({ step }) => !written.some(({ id }) => id === step))
     return [...sentences.map((sentence) => `Lab ${lab.number} (${lab.title}): ${sentence}`), ...whyIdle(ofUnfinished)]

@@ -31,7 +31,7 @@ it('a cluster says in which steps the code of the learner runs', () => {
     const call = new RegExp(`NotImplemented(?=\\(\\s*'${step}',\\s*'${symbol}')`)
     writeFiles(root, [[file, readFileSync(join(root, file), 'utf8').replace(call, 'Error')]])
   }
-  expect(said()).toContain('Lab 3 (Scheduler): your present code of 3.1 has not passed "npm run lab 3.1" yet.')
+  expect(said()).toContain('Lab 3 (Scheduler): your present code of 3.1 has not passed "npm run lab" yet.')
   const lab = readCatalog(root)[0]!
   prepareNotes(root, lab)([{ step: lab.steps[0]!, status: 'passed' }])
   expect(said()).toEqual([
