@@ -58,7 +58,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     expect(output).toContain('Lab 3 (Scheduler): your code runs in 3.7.')
     expect(output).toContain('your present code of 3.7 has not passed')
     expect(output).toContain('Your SchedulingQueue runs once pop, retryLater and moveAll are written.')
-    expect(output).toContain('Nothing in this cluster calls your backoffMs.')
+    expect(output).toContain('Your backoffMs does not run yet: our code stands in for SchedulingQueue')
     expect(output).toMatch(/no component of this cluster uses your code of .*6\.12 to 6\.13/)
     await ask((client) => client.create(resources.configMaps, { metadata: PRECIOUS }))
   })
@@ -109,6 +109,13 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     await cluster.says(/kube-scheduler stays stopped/)
     await cluster.command('start', 'kube-scheduler')
     await cluster.says(/kube-scheduler \| two/)
+  })
+
+  it('does not say that a saved function runs if only our stand-in would call it', async () => {
+    cluster.save(CYCLE, generateStubTree(root, '03-scheduler').files.get('scheduling-cycle.ts')!)
+    await cluster.says(/kube-scheduler has restarted/)
+    writePart(CYCLE, 'pickNode', 'return nodes[0]')
+    await cluster.says(/kube-scheduler has restarted.*\nYour pickNode does not run yet: .* for schedulePod/)
   })
 
   it('loads wrong code of lab 2 only on request, even if the rest of its step is not written', async () => {

@@ -43,7 +43,10 @@ export function codeOfProgram(
   const code = readJsonFile<BundledCode>(join(directory.programs, `${sourceOf(program, options.small)}.own.json`))
   if (!code || Object.keys(code.files).length === 0) return undefined
   const unused = filesSwitchedOff(options)
-  return { ...code, functions: code.functions.filter((name) => !unused.some((file) => name.startsWith(file))) }
+  // Its only other caller is the search in clusters of more than 100 nodes.
+  if (!code.functions.some((name) => name.endsWith(':schedulePod')))
+    unused.push('labs/03-scheduler/src/scheduling-cycle.ts:pickNode')
+  return { ...code, functions: code.functions.filter((name) => !unused.some((prefix) => name.startsWith(prefix))) }
 }
 
 /** The functions in the learner's files that some component can call. */

@@ -2,14 +2,18 @@
  * Which of the learner's parts a cluster really runs. A written part does not run if its class is unfinished, if only
  * unwritten parts would call it, or if no component uses its step. The bundles tell: see `BundledCode`.
  */
+
 import { basename } from 'node:path'
 import { listed } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
+import { solutionFile } from '#loading/whose-file.ts'
 import { courseSteps, type Lab, namesOf, readCatalog } from '../../catalog.ts'
 import { readCode, readNotes } from '../../passes/note-file.ts'
 import { isCurrent } from '../../passes/pass-note.ts'
+import { parseFile } from '../../stubs/declarations.ts'
 import { readLabParts, tasksOf } from '../parts/parts.ts'
+import { readForTrial } from '../parts/solution-files.ts'
 import type { LabPart } from '../parts/written-parts.ts'
 
 type RunningPart = LabPart & { readonly runs: boolean }
@@ -51,7 +55,10 @@ export function ownSteps(
       sentences.push(`your present code of ${namesOf(lab, untested)} has not passed "npm run lab" yet.`)
     }
     const ofUnfinished = parts.filter(({ step }) => !written.some(({ id }) => id === step))
-    return [...sentences.map((sentence) => `Lab ${lab.number} (${lab.title}): ${sentence}`), ...whyIdle(ofUnfinished)]
+    return [
+      ...sentences.map((sentence) => `Lab ${lab.number} (${lab.title}): ${sentence}`),
+      ...whyIdle(root, ofUnfinished),
+    ]
   })
 }
 
@@ -65,7 +72,7 @@ export function idleParts(
   functions: readonly string[],
 ): { notes: string[]; isAllIdle: boolean } {
   const parts = runningParts(repositoryRoot, labOf(files[0]!)!, functions).filter(({ file }) => files.includes(file))
-  return { notes: whyIdle(parts), isAllIdle: parts.length > 0 && parts.every(({ runs }) => !runs) }
+  return { notes: whyIdle(repositoryRoot, parts), isAllIdle: parts.length > 0 && parts.every(({ runs }) => !runs) }
 }
 
 /** Whether this function is one that learners write, and not one that their file came with. */
@@ -96,24 +103,38 @@ function runningParts(root: string, lab: Lab, functions: readonly string[]): Run
   }))
 }
 
-function whyIdle(parts: readonly RunningPart[]): string[] {
-  const ownerOf = ({ symbol }: LabPart) => symbol.split('.')[0]!
-  const idle = parts.filter(({ runs, written, hasLeftoverThrow }) => !runs && (written || hasLeftoverThrow))
-  const sentences = idle.map((part) => {
-    if (!part.written) {
-      return `Your ${part.symbol} does not run while it has the stub's throw, in line ${part.line} of ${basename(part.file)}.`
+function whyIdle(root: string, parts: readonly RunningPart[]): string[] {
+  const sentences = parts.flatMap((part) => {
+    const { symbol, file, line, written, hasLeftoverThrow, runs } = part
+    if (hasLeftoverThrow) {
+      return `Your ${symbol} does not run while it has the stub's throw, in line ${line} of ${basename(file)}.`
     }
-    const unwritten = parts.filter(({ file, written }) => file === part.file && !written)
-    const methods = unwritten
-      .filter((each) => ownerOf(each) === ownerOf(part))
-      .map(({ symbol }) => symbol.split('.')[1]!)
+    if (!written) return []
+    const name = ownerOf(part)
+    const unwritten = parts.filter((other) => other.file === file && !other.written)
+    const methods = unwritten.filter((other) => ownerOf(other) === name).map((other) => other.symbol.split('.')[1]!)
     if (methods.length > 0) {
-      return `Your ${ownerOf(part)} runs once ${listed(methods)} ${methods.length === 1 ? 'is' : 'are'} written.`
+      return `Your ${name} runs once ${listed(methods)} ${methods.length === 1 ? 'is' : 'are'} written.`
     }
-    const unused = `Nothing in this cluster calls your ${ownerOf(part)}.`
-    const standIns = [...new Set(unwritten.map(ownerOf))]
-    if (standIns.length === 0) return unused
-    return `${unused} Our code stands in for ${listed(standIns)}, and does not use your functions in the same file.`
+    const callers = ourCallers(root, name, unwritten)
+    if (callers.length === 0) return runs ? [] : `Nothing in this cluster calls your ${name}.`
+    const howFar = runs ? 'gets only some of its calls' : 'does not run yet'
+    return `Your ${name} ${howFar}: our code stands in for ${listed(callers)}, and calls our ${name}.`
   })
   return [...new Set(sentences)]
+}
+
+/** @param unwritten parts of one file. Returns those whose solution uses this name */
+function ourCallers(root: string, name: string, unwritten: readonly LabPart[]): string[] {
+  if (!unwritten[0]) return []
+  const path = solutionFile(unwritten[0].file)
+  const { source, declarations } = parseFile(path, readForTrial(root, path))
+  const call = new RegExp(`\\b${name}\\(`)
+  const callers = declarations.filter(({ body }) => body && call.test(source.slice(body.start, body.end))).map(ownerOf)
+  return [...new Set(unwritten.map(ownerOf))].filter((owner) => callers.includes(owner))
+}
+
+/** A function's name, or that of a method's class. */
+function ownerOf({ symbol }: { readonly symbol: string }): string {
+  return symbol.split('.')[0]!
 }
