@@ -30,3 +30,7 @@ it('a workshop that is made from a clone neither has nor needs authoring/ and te
   expect(commands).toContain('cli/lab.ts')
   expect([...paths, ...loaded].filter((path) => /^(authoring|tests)\//.test(path))).toEqual([])
 })
+
+it('a workshop tells pnpm not to install the packages before each command', () => {
+  expect(String(workshopFiles(root).get('pnpm-workspace.yaml'))).toMatch(/^verifyDepsBeforeRun: false$/m)
+})

@@ -26,7 +26,11 @@ import type { TestPodPlace } from './test-pod.ts'
 const NAME = 'check'
 /** No container starts with this driver, so each must bring its own. */
 const BROKEN_LOG_DRIVER = '--log-driver syslog --log-opt syslog-address=tcp://127.0.0.1:1'
-const CHECK = '"$NODE" --import ./kit/loading/register.mjs kit/cluster/programs/host-chores.ts check-pods "$PLACE"'
+const PROGRAM = `
+  import Dockerode from 'dockerode'
+  import { checkPods } from '#cluster/readiness/pod-check.ts'
+  console.log(JSON.stringify(await checkPods(new Dockerode(), JSON.parse(process.env.PLACE), { timeoutMs: 180_000 })))`
+const CHECK = '"$NODE" --import ./kit/loading/register.mjs --input-type=module --eval "$PROGRAM"'
 const missing = [...missingTools(['busybox', 'nft']), ...(mayStartEngine ? [] : ['root on a Linux with dockerd'])]
 
 const failedWith = (message: RegExp) => ({ result: 'failed', message: expect.stringMatching(message) })
@@ -85,7 +89,7 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
   async function check(habits: Habits = {}, command = CHECK, where = place): Promise<PodCheck> {
     const DOCKER_HOST = `unix://${await proxyWith(habits)}`
     return JSON.parse(
-      await engine.shell(command, { DOCKER_HOST, NODE: process.execPath, PLACE: JSON.stringify(where) }),
+      await engine.shell(command, { DOCKER_HOST, PROGRAM, NODE: process.execPath, PLACE: JSON.stringify(where) }),
     )
   }
 
