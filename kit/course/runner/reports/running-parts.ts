@@ -129,9 +129,16 @@ function ourCallers(root: string, name: string, unwritten: readonly LabPart[]): 
   if (!unwritten[0]) return []
   const path = solutionFile(unwritten[0].file)
   const { source, declarations } = parseFile(path, readForTrial(root, path))
-  const call = new RegExp(`\\b${name}\\(`)
-  const callers = declarations.filter(({ body }) => body && call.test(source.slice(body.start, body.end))).map(ownerOf)
-  return [...new Set(unwritten.map(ownerOf))].filter((owner) => callers.includes(owner))
+  const reached = new Set([name])
+  // The call may go through helper functions. The set grows while it is read.
+  for (const callee of reached) {
+    const call = new RegExp(`\\b${callee}\\(`)
+    for (const declaration of declarations) {
+      const { body } = declaration
+      if (body && call.test(source.slice(body.start, body.end))) reached.add(ownerOf(declaration))
+    }
+  }
+  return [...new Set(unwritten.map(ownerOf))].filter((owner) => reached.has(owner))
 }
 
 /** A function's name, or that of a method's class. */
