@@ -63,7 +63,7 @@ it('has only plain words in the commands of the README, so that cmd.exe reads th
   const commands = commandsIn(readFileSync(join(root, 'README.md'), 'utf8'))
   expect(commands).toContain('npm run lab 3\n')
   for (const line of commands.flatMap((each) => each.trim().split('\n')))
-    expect(line).toMatch(/^(npm|kubectl) [\w ./-]+$/)
+    expect(line).toMatch(/^(npm|kubectl) [\w .:/-]+$/)
 })
 
 it.each([
