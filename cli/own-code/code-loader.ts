@@ -93,6 +93,7 @@ export class CodeLoader {
     const sentences = stopped.map((name) => `${name} stays stopped, and gets this code when you start it.`)
     if (results.includes(false)) sentences.unshift(`${listed(restarted)} ${has} not restarted yet.`)
     else if (restarted.length > 0) sentences.unshift(`${listed(restarted)} ${outcome} (${seconds} s).`)
+    if (isAllIdle && notes.length === 0) notes.push('You have written no function there yet, so our code stands in.')
     return [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
   }
 

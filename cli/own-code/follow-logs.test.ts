@@ -59,7 +59,7 @@ function createTerminal(isWatching: boolean) {
   return {
     clock,
     logOf: (name: string) => createLog(name, (line) => append(name, line)),
-    report: (name: string, text: string) => append(name, `2030-01-01T00:00:00Z yours ${text}`),
+    report: (name: string, text: string) => append(name, `2030-01-01T00:00:00Z trace ${text}`),
     load(name: string, hash: string) {
       const logOffset = statSync(directory.logFile(name), { throwIfNoEntry: false })?.size ?? 0
       components[name] = { restarts: 0, code: { files: { 'queue.ts': hash }, functions: [], logOffset } }

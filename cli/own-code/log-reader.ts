@@ -16,7 +16,7 @@ export interface Problem {
 
 const CHUNK_BYTES = 1024 * 1024
 const MAX_LINE_LENGTH = 500
-const REPORT = /^\S+ yours (\w+) (.*)/s
+const REPORT = /^\S+ trace (\w+) (.*)/s
 const EXIT = /^\S+ warn {2}supervisor \S+ (.*); starting it again /
 
 /** Returns a function that yields the entries that were added since its last call. */

@@ -3,11 +3,11 @@
  * the component's log, because that also leaves a container. `cli/own-code/log-reader.ts` reads them. After its time,
  * a line has one of these forms:
  *
- *     yours loaded
- *     yours called labs/03-scheduler/src/queue.ts:SchedulingQueue.add
- *     yours printed node-1 gets 75
- *     yours blocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
- *     yours unblocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
+ *     trace loaded
+ *     trace called labs/03-scheduler/src/queue.ts:SchedulingQueue.add
+ *     trace printed node-1 gets 75
+ *     trace blocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
+ *     trace unblocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
  */
 import { basename } from 'node:path'
 import { createLog, PLACE_OF_BUG } from '#kit/contracts/log.ts'
@@ -49,7 +49,7 @@ setInterval(() => {
 report('loaded')
 
 function report(text: string): void {
-  writeToLog(`${new Date().toISOString()} yours ${text}\n`)
+  writeToLog(`${new Date().toISOString()} trace ${text}\n`)
 }
 
 function describe({ symbol, file, line }: LoopPlace): string {

@@ -40,7 +40,7 @@ export async function measureSaves(context: BenchContext, runtime: string): Prom
       const offset = statSync(log).size
       const startMs = performance.now()
       await act()
-      while (!readFileSync(log).includes(`yours called labs/${file}:${symbol}`, offset)) {
+      while (!readFileSync(log).includes(`trace called labs/${file}:${symbol}`, offset)) {
         if (performance.now() - startMs > TIMEOUT_MS) throw new Error(`${component} has not called ${symbol}.`)
         await sleep(10, undefined, { signal: context.signal })
       }
