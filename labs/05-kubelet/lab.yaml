@@ -6,10 +6,9 @@ core:
     You have built the decisions of a kubelet. It compares each pod with what really runs, so it can be killed at any
     moment. It restarts a crashing container less and less often, and notices a container's end even if nobody saw it.
   edit: >-
-    Let a container stay dead. Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Add `if
-    (status.containers.length > 0) return false` as the first line of `shouldRestart`, and save. Then end one server
-    with `kubectl exec deploy/shop -- kill 1`. In `kubectl get pods`, its pod stays Completed. Remove the line, and
-    the new kubelet restarts the container, although it never saw it end.
+    See what the back-off prevents. Type `kubectl run crash --image=brain-and-muscle/shop:3`. This version exits at
+    once, and `kubectl get pods` soon shows CrashLoopBackOff. Now add `return 0` as the first line of `remainingMs`,
+    and save. The number of restarts rises every second or two. Remove the line, and the kubelet waits again.
 steps:
   - id: "5.1"
     title: Node registration and heartbeats
