@@ -11,7 +11,7 @@
 
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
@@ -182,11 +182,13 @@ it('starts the small cluster, and cleans up after its supervisor was killed', as
   await createWeb(resources.replicaSets)
   await expect.poll(pods).toEqual(['web:1 Running', 'web:1 Running'])
 
-  const { supervisorPid, components } = await state()
+  const { supervisorPid, components, controlSocket } = await state()
   process.kill(supervisorPid, 'SIGKILL')
   await expect.poll(() => isAlive(supervisorPid)).toBe(false)
   await cluster('down').endsWith(0)
   await expect.poll(() => Object.values(components).filter(({ pid }) => isAlive(pid!))).toEqual([])
+  // On Windows, it is a named pipe, which ends with its process.
+  if (process.platform !== 'win32') expect(existsSync(controlSocket!)).toBe(false)
 })
 
 it('loads a saved file into the small cluster, and tests it', { tags: 'not-sampled', timeout: 600_000 }, async () => {

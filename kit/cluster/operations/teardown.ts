@@ -18,8 +18,8 @@ import { engineAddress } from '../engine/engine-place.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { runChoreOnData } from '../host/volume-data.ts'
 import { ownerElsewhere, removeClusterOf } from '../network/ownership.ts'
-import { askToStop } from '../processes/control-socket.ts'
-import { orphanedComponents, runningState } from '../processes/running-state.ts'
+import { askToStop, removeDeadSocket } from '../processes/control-socket.ts'
+import { orphanedComponents, readState, runningState } from '../processes/running-state.ts'
 
 const SUPERVISOR_GRACE_MS = 30_000
 const KILLED_GRACE_MS = 10_000
@@ -86,6 +86,7 @@ export async function killLeftoverProcesses(directory: ClusterDirectory): Promis
   const pids = (await orphanedComponents(directory)).map(({ pid }) => pid)
   for (const pid of pids) signal(pid, 'SIGKILL')
   await untilGone(pids, KILLED_GRACE_MS)
+  await removeDeadSocket(readState(directory)?.controlSocket)
   return pids.length
 }
 

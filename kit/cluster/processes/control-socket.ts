@@ -6,8 +6,10 @@
  * Each start has a socket with a new name, so only this supervisor can accept a connection. A process id cannot tell
  * that, because ids are reused. And a signal cannot stop a supervisor in order on Windows.
  */
+
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
+import { rm } from 'node:fs/promises'
 import { connect, createServer, type Server } from 'node:net'
 import { localSocketPath } from '#kit/system/processes.ts'
 
@@ -54,6 +56,13 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
   } catch {
     return undefined
   }
+}
+
+/** A supervisor that was killed leaves its socket behind. The path comes from a file, so its form is checked. */
+export async function removeDeadSocket(path: string | undefined): Promise<void> {
+  if (!path || !/\/brain-and-muscle-[\da-f]{16}$/.test(path) || (await isListening(path))) return
+  // It may be gone, or belong to another user.
+  await rm(path).catch(() => {})
 }
 
 /** The system accepts the connection, so this does not wait for a supervisor that is busy or suspended. */
