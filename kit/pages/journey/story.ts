@@ -3,10 +3,12 @@
  *
  * Every step stands for spans that were recorded. What was not measured is left out.
  */
+
 import type { SchedulingDecision } from '#kit/contracts/scheduling.ts'
+import { listed } from '#kit/counted.ts'
 import { type Mark, USER } from '../picture/overview.ts'
 import type { Recording, TraceSpan } from './read-spans.ts'
-import { duration, listOf, objectAt } from './words.ts'
+import { duration, objectAt } from './words.ts'
 
 export interface Step {
   /** Who acts, as the picture names it: "kubelet-node-2". */
@@ -139,7 +141,7 @@ function storing({ transaction }: Write, what: string, { spansOf }: Recording): 
   const rows = appends.map(({ component, endNs }) => [component, duration(endNs - transaction.startNs)])
   return {
     ...stored,
-    text: `${listOf(agreed)} had it on disk when ${leader.component}, the leader, committed it.`,
+    text: `${listed(agreed)} had it on disk when ${leader.component}, the leader, committed it.`,
     table: [['member', 'on disk after'], ...rows],
   }
 }
@@ -171,7 +173,7 @@ function decisionStep(cycle: TraceSpan): Step {
   if (!scores) return { ...chosen, text: 'It is the only feasible node, so nothing is scored.' }
   const rows = Object.entries(scores.byPlugin).map(([plugin, values]) => [plugin, ...values.map(String)])
   const best = scores.nodes.filter((_, place) => scores.totals[place] === Math.max(...scores.totals))
-  const text = best.length > 1 ? `${listOf(best)} have the same total, so it chose among them at random.` : undefined
+  const text = best.length > 1 ? `${listed(best)} have the same total, so it chose among them at random.` : undefined
   const table = [['score × weight', ...scores.nodes], ...rows, [TOTAL, ...scores.totals.map(String)]]
   return { ...chosen, text, table }
 }

@@ -16,10 +16,6 @@ export function objectAt(key: string): string {
   return `the ${KINDS[resource] ?? resource} ${name}`
 }
 
-export function listOf(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
-}
-
 export function duration(ns: bigint): string {
   if (ns === 0n) return '0 ms'
   const ms = Number(ns) / 1e6
