@@ -30,7 +30,8 @@ function endOf(lab: Lab, labs: readonly Lab[]): string {
   return [
     '### The end of the core',
     wrap(lab.core.built, LINE_WIDTH).join('\n'),
-    `\`${startCommand(lab)}\` runs it in a real cluster, and [loads each file that you save](../../docs/own-code.md).`,
+    `\`${startCommand(lab)}\` runs it in a real cluster, and [loads each file that you save](../../docs/own-code.md).\n` +
+      'Type all other commands in a second terminal, after the line with `KUBECONFIG` that the start prints.',
     ...(lab.core.edit ? [wrap(lab.core.edit, LINE_WIDTH).join('\n')] : []),
     `${onward} any of this lab's other steps. A ★ means advanced.`,
     listOf(inLearningOrder(lab).filter((step) => !isInCore(lab, step))),
