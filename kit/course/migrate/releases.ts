@@ -1,5 +1,6 @@
 /** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
+  '1.2.0': '827ad346',
   '1.1.0': 'ab5af62c',
   '1.0.0': '9e4acb12',
   '0.12.0': '2ad227ea',
@@ -24,7 +25,10 @@ export const RECORDED_STUBS = [...RELEASES, 'bdf26312'] as const
 export type RecordedCommit = (typeof RECORDED_STUBS)[number]
 
 /** Releases that need no record of their own. */
-export const SAME_STUBS: Partial<Record<RecordedCommit, RecordedCommit>> = { e8ec336a: '2dae8ae9' }
+export const SAME_STUBS: Partial<Record<RecordedCommit, RecordedCommit>> = {
+  '827ad346': 'ab5af62c',
+  e8ec336a: '2dae8ae9',
+}
 
 /** The commits that a download may be of. The stubs of 6e2b834a are those of df213787. */
 export const DOWNLOADS = [...RECORDED_STUBS, '6e2b834a'] as const
