@@ -1,8 +1,8 @@
 /** Finds in a component's log what the learner's code has done: see `kit/loading/own-code-reporter.ts`. */
 import { statSync } from 'node:fs'
 import { readPart } from '#cluster/readiness/boot-journal.ts'
-import { printable } from '#course/terminal/layout.ts'
 import { PLACE_OF_BUG } from '#kit/contracts/log.ts'
+import { shortened } from './shortened.ts'
 
 export type LogEntry = Problem | { readonly kind: 'called' | 'printed'; readonly text: string }
 
@@ -15,7 +15,6 @@ export interface Problem {
 }
 
 const CHUNK_BYTES = 1024 * 1024
-const MAX_LINE_LENGTH = 500
 const REPORT = /^\S+ trace (\w+) (.*)/s
 const EXIT = /^\S+ warn {2}supervisor \S+ (.*); starting it again /
 
@@ -62,8 +61,4 @@ function entryOf(line: string, component: string): LogEntry | undefined {
     : `The given code has failed at ${place}, perhaps on a result of your code`
   const what = line.replace(PLACE_OF_BUG, '').replace(/^\S+ (?:warn |error) /, '')
   return { kind: 'error', key: place, text: `${shortened(title)}\n    ${shortened(what)}` }
-}
-
-function shortened(line: string): string {
-  return printable(line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)} …` : line)
 }

@@ -11,12 +11,11 @@ export interface TestRun {
   readonly lab: number
   /** The saved files, from the root. */
   readonly files: readonly string[]
-  readonly stopsAtFailure: boolean
   readonly signal: AbortSignal
 }
 
 /** Resolves with true only if all tests have run, and have found no mistake. */
-export async function runTests({ lab, files, stopsAtFailure, signal }: TestRun): Promise<boolean> {
+export async function runTests({ lab, files, signal }: TestRun): Promise<boolean> {
   const source = join(root, 'cli/own-code/test-process.ts')
   const compiled = await compileCommand(root, source)
   if (signal.aborted) return false
@@ -40,9 +39,8 @@ export async function runTests({ lab, files, stopsAtFailure, signal }: TestRun):
     child.on('message', (message: TestMessage) => {
       if (isOver) return
       if (message === 'done') return end(!hasFailed)
-      console.log(message.hasFailed ? paint.bad(message.line) : message.line)
+      console.log(message.hasFailed ? message.text.replace(/^.*/, (title) => paint.bad(title)) : message.text)
       hasFailed ||= message.hasFailed
-      if (hasFailed && stopsAtFailure) end(false)
     })
     child.on('close', () => {
       if (!isOver) console.log(paint.bad(`The tests have ended without a result. To see why: npm run lab ${lab}`))

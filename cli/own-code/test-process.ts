@@ -1,23 +1,23 @@
 /**
- * Process entry: runs the tests of each begun step that uses a saved file, and sends a line for each result to
- * `watch-saves.ts`. Its arguments are the lab's number and the files. In the process that manages the cluster, a
- * learner's mistake could end that process.
+ * Process entry: runs the tests of each begun step that uses a saved file, and sends the results to `run-tests.ts`. Its
+ * arguments are the lab's number and the files. In the process that manages the cluster, a learner's mistake could end
+ * that process.
  *
  * These runs give no points, and write no pass note, because the tests with Docker are left out.
  */
-import { type Lab, namesOf, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
-import { isNotBegun, mistakesOf, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
-import { type LabTexts, withOurParts } from '#course/runner/parts/judged-code.ts'
-import { readLabCode } from '#course/runner/parts/part-trials.ts'
+import { type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
+import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
+import { isNotBegun, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { readLabCode, runPartTrials } from '#course/runner/parts/part-trials.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
-import { createLabRunner } from '#course/runner/testing/run-labs.ts'
+import { judgeSteps, judgeWithStandIns } from '#course/runner/session/judge-steps.ts'
+import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
 import { filesLoadedBy } from '#course/runner/verdict/loaded-files.ts'
-import { reachVerdicts } from '#course/runner/verdict/verdict.ts'
-import { counted } from '#kit/counted.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
+import { describeFailure, describeSuccesses, explainFailure, hasFailed } from './save-verdict.ts'
 
-export type TestMessage = { readonly line: string; readonly hasFailed: boolean } | 'done'
+export type TestMessage = { readonly text: string; readonly hasFailed: boolean } | 'done'
 
 const [labNumber, ...saved] = process.argv.slice(2)
 const lab: Lab = readCatalog().find(({ number }) => number === Number(labNumber))!
@@ -31,47 +31,44 @@ async function testSteps(): Promise<void> {
   const runner = await createLabRunner([{ lab, steps }], { watchesLoops: true })
   // A newer save has made this run useless, or the cluster has stopped.
   process.once('disconnect', () => runner.stop())
-
-  /** @param texts have our code for the parts that are not written */
-  async function judge(step: Step, texts?: LabTexts): Promise<StepOutcome | undefined> {
-    if (!process.connected) return undefined
-    const [verdict] = await reachVerdicts([step], {
-      run: (chosen, _, ended) =>
-        runner.run({ stepEnded: ended, errorEscaped: ended }, chosen, { texts: texts ?? new Map() }),
-      partsOf: () => (texts ? [] : readParts(root, lab, step)),
-      // The cluster runs the learner's code of all steps together, so a step gets no second run on its own.
-      codeOf: () => undefined,
-    })
-    return verdict?.outcome
+  const whileWanted: LabRunner = {
+    ...runner,
+    run: async (...all) => (process.connected ? runner.run(...all) : 'stopped'),
   }
-
-  /** A test ends at the first unwritten part. In the cluster, ours stands in, so that mixture is tested, too. */
-  async function judgeAsItRuns(step: Step): Promise<StepOutcome | undefined> {
-    const outcome = await judge(step)
-    if (outcome?.status !== 'begun' && outcome?.status !== 'not begun') return outcome
-    const ownerOf = ({ symbol }: { symbol: string }) => symbol.split('.')[0]
-    const unwritten = new Set(outcome.parts.filter(({ written }) => !written).map(ownerOf))
-    const texts = withOurParts(
-      code,
-      code.tasks.filter((task) => unwritten.has(ownerOf(task))),
-    )
-    const mixed = texts ? await judge(step, texts) : { ...outcome, status: 'broken' as const }
-    return mixed && (hasFailed(mixed) ? mixed : outcome)
-  }
-
-  // The learner waits for the steps that the saved files belong to.
+  // The learner waits for the steps that the saved files belong to. If one fails, the others would only repeat that.
   for (const group of [steps.filter(hasSavedFile), steps.filter((step) => !hasSavedFile(step))]) {
-    const passed: Step[] = []
-    for (const step of group) {
-      const outcome = await judgeAsItRuns(step)
-      if (outcome?.status === 'passed') passed.push(lab.steps.find(({ id }) => id === step.id)!)
-      else if (outcome) await send({ line: describe(outcome), hasFailed: hasFailed(outcome) })
-    }
-    const names = namesOf(lab, passed)
-    const line = passed.length === 1 ? `Step ${names} passes its tests.` : `Steps ${names} pass their tests.`
-    if (passed.length > 0) await send({ line, hasFailed: false })
+    if (group.length > 0 && !(await testGroup(whileWanted, group))) break
   }
   await runner.close()
+}
+
+/** Returns whether all these steps are free of mistakes. */
+async function testGroup(runner: LabRunner, group: readonly Step[]): Promise<boolean> {
+  const outcomes: StepOutcome[] = []
+  for (const judged of await judgeSteps(root, runner, group)) {
+    const outcome = await judgeWithStandIns(root, runner, judged)
+    // The trials tell which parts of an unfinished step are right.
+    outcomes.push(outcome.status === 'begun' && !hasFailed(outcome) ? await examine(runner, outcome) : outcome)
+  }
+  const successes = outcomes.filter((outcome) => !hasFailed(outcome))
+  for (const text of describeSuccesses(lab, successes)) await send({ text, hasFailed: false })
+
+  // As in the report of `npm run lab`, one failure is explained. It comes last, so that it stays on the screen.
+  const failures = outcomes.filter(hasFailed)
+  const shown = failures.find(({ otherFault }) => !otherFault) ?? failures[0]
+  if (!shown) return outcomes.length === group.length
+  const others = failures.filter((outcome) => outcome !== shown)
+  const explanation = explainFailure(await examine(runner, shown), code).map((line) => `    ${line}`)
+  for (const other of others) await send({ text: describeFailure(other), hasFailed: true })
+  await send({ text: [describeFailure(shown), ...explanation].join('\n'), hasFailed: true })
+  return false
+}
+
+/** Adds what `npm run lab` finds out after the tests: the harm that a mistake does, and the part at fault. */
+async function examine(runner: LabRunner, outcome: StepOutcome): Promise<StepOutcome> {
+  if (outcome.otherFault || !process.connected) return outcome
+  const withHarm = await startHarmSearch(root, lab, undefined).withHarm(outcome)
+  return { ...withHarm, ...(await runPartTrials(root, runner, withHarm)) }
 }
 
 function filesOf({ files }: Step): string[] {
@@ -96,21 +93,6 @@ function usesSavedFile(step: Step): boolean {
   if (hasSavedFile(step)) return tests.length > 0
   const loaded = filesLoadedBy(tests, code.read)
   return saved.some((file) => isUsable(file) && loaded.has(solutionFile(file)))
-}
-
-function hasFailed({ status }: StepOutcome): boolean {
-  return status === 'wrong' || status === 'broken'
-}
-
-function describe(outcome: StepOutcome): string {
-  const { step, status, tests, problem } = outcome
-  const failure = (what: string) => `Step ${step.id} ${what}. To see why: npm run lab ${step.id}`
-  if (problem?.loop) return failure(`has a loop that does not end, at ${problem.loop.file}:${problem.loop.line}`)
-  if (ranOutOfTime(outcome)) return failure('has run out of time in its tests')
-  if (status === 'wrong') return failure(`fails ${mistakesOf(tests).length} of ${counted(tests.length, 'test')}`)
-  if (status === 'broken') return failure('cannot run its tests')
-  if (status === 'skipped' || status === 'partly tested') return failure('has skipped tests')
-  return `Step ${step.id} is not finished. So far, its tests find no mistake.`
 }
 
 function send(message: TestMessage): Promise<unknown> {

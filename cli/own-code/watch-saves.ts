@@ -64,7 +64,7 @@ export function watchSaves(lab: number, cluster: string, loader: CodeLoader, sta
   async function loadIfTestsPass(save: Save, heading: string, signal: AbortSignal): Promise<void> {
     await loader.checkSyntax(save)
     console.log(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
-    const hasPassed = await runTests({ lab, files: save.changed, signal, stopsAtFailure: true })
+    const hasPassed = await runTests({ lab, files: save.changed, signal })
     // The tests have read the disk, so their result is about these texts only if nothing was saved since.
     if (isOutdated(signal)) return
     console.log(hasPassed ? await loader.load(save) : paint.open(notLoadedNote(cluster)))
@@ -74,7 +74,7 @@ export function watchSaves(lab: number, cluster: string, loader: CodeLoader, sta
     for (const file of changed) untested.add(file)
     if (untested.size === 0) return
     await sleep(TESTS_WAIT_MS, undefined, { signal })
-    await runTests({ lab, files: [...untested], signal, stopsAtFailure: false })
+    await runTests({ lab, files: [...untested], signal })
     if (!signal.aborted) untested.clear()
   }
 

@@ -9,6 +9,7 @@ import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { LAB_OF, parseMine } from './component-sources.ts'
+import { isCodeFile } from './whose-file.ts'
 
 /** By path from the root. */
 export type OwnTexts = ReadonlyMap<string, string>
@@ -29,7 +30,7 @@ export function ownFolders(mine: string | undefined): string[] {
 export function listOwnFiles(mine: string | undefined): string[] {
   return ownFolders(mine)
     .flatMap((folder) => listFiles(join(repositoryRoot, folder.slice(0, -1))).map((path) => folder + path))
-    .filter((path) => /\.(m?[jt]s|json)$/.test(path))
+    .filter(isCodeFile)
 }
 
 export function readOwnTexts(mine: string | undefined): OwnTexts {

@@ -16,6 +16,11 @@ export interface UnwrittenPart {
   readonly symbol: string
 }
 
+/** The name of a function, or that of a method's class: `SchedulingQueue` for `SchedulingQueue.pop`. */
+export function ownerOf(symbol: string): string {
+  return symbol.split('.')[0]!
+}
+
 /** The parts of a learner's file that still throw NotImplemented. */
 export function unwrittenParts(text: string): UnwrittenPart[] {
   return findStubCalls(text).map(({ step, symbol }) => ({ step, symbol }))
@@ -27,7 +32,7 @@ export function unwrittenParts(text: string): UnwrittenPart[] {
  */
 export function withStandIns(text: string, solution: string, judged: readonly string[] = []): string {
   const missing = unwrittenParts(text).filter(({ step }) => !judged.includes(step))
-  const stepOf = new Map(missing.map(({ step, symbol }) => [symbol.split('.')[0]!, step]))
+  const stepOf = new Map(missing.map(({ step, symbol }) => [ownerOf(symbol), step]))
   let own = text
   const exported: string[] = []
   for (const [name, step] of stepOf) {

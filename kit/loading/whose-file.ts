@@ -31,6 +31,11 @@ export function whoseFile({ specifier, importer, target }: Import, hasWritten: (
   return !namesSolution && hasWritten(own) ? own : solution
 }
 
+/** Whether code can import a file with this name. */
+export function isCodeFile(path: string): boolean {
+  return /\.([cm]?[jt]s|[jt]sx|json)$/.test(path)
+}
+
 /** `solutions/03-scheduler/queue.ts` for `labs/03-scheduler/src/queue.ts`. Other paths stay as they are. */
 export function solutionFile(path: string): string {
   return path.replace(OF_LEARNER, 'solutions/$1/')

@@ -7,7 +7,7 @@ import type { Metafile, Plugin } from 'esbuild'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { findOwnFiles, withSlashes } from '../component-sources.ts'
 import { type BundledCode, hashOf, type OwnTexts, ownFolders } from '../own-texts.ts'
-import { unwrittenParts } from '../stand-ins.ts'
+import { ownerOf, unwrittenParts } from '../stand-ins.ts'
 import { type Node, type Visit, withInsertions } from '../syntax-tree.ts'
 import { symbolAround, withWatchedLoops } from '../watch-loops.ts'
 
@@ -76,7 +76,6 @@ function prepare(text: string, path: string): string {
 }
 
 function withNotedCalls(path: string, text: string): string {
-  const ownerOf = (symbol: string) => symbol.split('.')[0]
   const unwritten = new Set(unwrittenParts(text).map(({ symbol }) => ownerOf(symbol)))
   return withInsertions(text, (visit, wrap) => {
     const { node, parent } = visit

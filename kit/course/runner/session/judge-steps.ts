@@ -1,13 +1,15 @@
 /**
- * Judges steps in a learner's terminal, by the rules of `verdict.ts`. Tests with real containers are no part of the
- * verdict: see `container-tests.ts`.
+ * Judges steps in a learner's terminal, by the rules of `verdict.ts`: for `npm run lab`, and for a cluster under
+ * `--watch`. Tests with real containers are no part of the verdict: see `container-tests.ts`.
  */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ownerOf } from '#loading/stand-ins.ts'
 import { type Step, withoutContainerTests } from '../../catalog.ts'
 import { explainSyntax } from '../outcomes/explain-syntax.ts'
 import { hasPassed, type StepOutcome, type StepRun } from '../outcomes/outcome.ts'
+import { type LabTexts, withOurParts } from '../parts/judged-code.ts'
 import { describeOtherFault, findCause } from '../parts/other-fault.ts'
 import { keepingTrace, readLabCode, runTrial } from '../parts/part-trials.ts'
 import { readParts } from '../parts/parts.ts'
@@ -24,6 +26,8 @@ export interface JudgeOptions extends Pick<RunEvents, 'progress' | 'silent'> {
   readonly runsAllTests?: boolean
   /** Only the tests with these titles run, and they give no points. */
   readonly titles?: readonly string[] | undefined
+  /** Our code for the parts that are not written. The steps then count as finished, and get no second run. */
+  readonly standIns?: LabTexts
   /** A step has failed. Others may still be running. */
   failed?(outcome: StepOutcome): void
 }
@@ -33,7 +37,7 @@ export async function judgeSteps(
   root: string,
   runner: Runner,
   steps: readonly Step[],
-  { runsAllTests, titles, failed, ...events }: JudgeOptions = {},
+  { runsAllTests, titles, standIns, failed, ...events }: JudgeOptions = {},
 ): Promise<StepOutcome[]> {
   const failures = new Map<string, StepOutcome>()
   const run: RunTests = (chosen, texts, ended) => {
@@ -43,17 +47,18 @@ export async function judgeSteps(
         problem: problem && explainSyntax(problem, (file) => readIfThere(join(root, file))),
         leftOutBy: titles ? 'words' : rest.tests.some(({ isLeftOut }) => isLeftOut) ? 'marks' : undefined,
       })
-    const start = () => runner.run({ ...events, stepEnded, errorEscaped: stepEnded }, chosen, { texts, titles })
+    const start = () =>
+      runner.run({ ...events, stepEnded, errorEscaped: stepEnded }, chosen, { texts: standIns ?? texts, titles })
     const earlier = chosen[0] && failures.get(chosen[0].id)
     return earlier ? keepingTrace(root, earlier, start) : start()
   }
   const verdicts = await reachVerdicts(steps, {
     run,
     runsAllTests: runsAllTests || titles !== undefined,
-    partsOf: (lab, step) => readParts(root, lab, step),
+    partsOf: (lab, step) => (standIns ? [] : readParts(root, lab, step)),
     // A second run would halt at the learner's breakpoints, in code that is not theirs. And somebody who asks for
     // one test wants to see how it fails.
-    codeOf: (lab) => (IS_DEBUGGED || titles ? undefined : readLabCode(root, lab)),
+    codeOf: (lab) => (IS_DEBUGGED || titles || standIns ? undefined : readLabCode(root, lab)),
     onVerdict({ first, second }) {
       if (second || isSettled(first)) return
       failures.set(first.step.id, first)
@@ -72,6 +77,24 @@ export async function judgeSteps(
     outcomes.push({ ...outcome, ...fault })
   }
   return outcomes
+}
+
+/**
+ * A test ends at the first part that is not written. In a cluster, our code stands in for such parts, so this tests that
+ * mixture, too. Returns the outcome of the mixture if it fails, and otherwise the given one.
+ */
+export async function judgeWithStandIns(root: string, runner: Runner, outcome: StepOutcome): Promise<StepOutcome> {
+  const { lab, step, status, parts, leftOutBy } = outcome
+  if ((status !== 'begun' && status !== 'not begun') || leftOutBy) return outcome
+  const code = readLabCode(root, lab)
+  const unwritten = new Set(parts.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
+  const standIns = withOurParts(
+    code,
+    code.tasks.filter(({ symbol }) => unwritten.has(ownerOf(symbol))),
+  )
+  if (!standIns) return { ...outcome, status: 'broken' }
+  const [mixed] = await judgeSteps(root, runner, [step], { standIns })
+  return mixed && !isSettled(mixed) ? { ...mixed, parts } : outcome
 }
 
 /** Why a step has passed only its second run. Undefined if the search is stopped. */

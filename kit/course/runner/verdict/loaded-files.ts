@@ -4,7 +4,7 @@
  */
 import { specifiersIn, withEnding } from '#loading/import-endings.ts'
 import { type ImportPatterns, resolveImport } from '#loading/resolve-import.ts'
-import { solutionFile } from '#loading/whose-file.ts'
+import { isCodeFile, solutionFile } from '#loading/whose-file.ts'
 
 /**
  * All paths are from the root. A file of the learner's is listed under the path of its solution.
@@ -13,7 +13,7 @@ import { solutionFile } from '#loading/whose-file.ts'
  */
 export function filesLoadedBy(tests: readonly string[], read: (path: string) => string): Set<string> {
   const { imports } = JSON.parse(read('package.json')) as { imports: ImportPatterns }
-  const textOf = (path: string) => (path.endsWith('.ts') ? orEmpty(() => read(path)) : '')
+  const textOf = (path: string) => (isCodeFile(path) ? orEmpty(() => read(path)) : '')
   const ownFile = (path: string) => path.replace(/^solutions\/([^/]+)\//, 'labs/$1/src/')
   const loaded = new Set(tests)
   // The set grows while it is read.
@@ -24,7 +24,7 @@ export function filesLoadedBy(tests: readonly string[], read: (path: string) => 
       for (const specifier of specifiersIn(textOf(importer))) {
         const target = targetOf(withEnding(specifier, (each) => textOf(ownFile(targetOf(each))) !== ''))
         // The kit's core imports no code of a lab.
-        if (target.endsWith('.ts') && !target.startsWith('kit/core/')) loaded.add(solutionFile(target))
+        if (isCodeFile(target) && !target.startsWith('kit/core/')) loaded.add(solutionFile(target))
       }
     }
   }

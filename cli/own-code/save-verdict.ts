@@ -1,0 +1,98 @@
+/** What the terminal of `npm start -- --watch` says about the tests of a save. */
+import { type Lab, namesOf } from '#course/catalog.ts'
+import {
+  failingTest,
+  hasMistake,
+  mistakesOf,
+  type Part,
+  ranOutOfTime,
+  reportedProblem,
+  type StepOutcome,
+  titleWithoutSource,
+} from '#course/runner/outcomes/outcome.ts'
+import type { LabCode } from '#course/runner/parts/judged-code.ts'
+import { counted, listed } from '#kit/counted.ts'
+import { emptyParts } from './own-functions.ts'
+import { shortened } from './shortened.ts'
+
+/**
+ * Whether the tests speak against running this code. Parts that are not written are no failure, but skipped tests are.
+ * So is a step that passes only with our code for other steps, because the cluster runs the learner's code for those.
+ */
+export function hasFailed(outcome: StepOutcome): boolean {
+  const { status, leftOutBy, otherFault, blame } = outcome
+  if (leftOutBy || otherFault || status === 'skipped') return true
+  // A method may fail beside our other methods only because it stores its data in another way.
+  return hasMistake(outcome) && !(status === 'begun' && blame?.kind === 'guess')
+}
+
+/** @param outcomes none has failed. Those of unfinished steps have the findings of the trials, such as `confirmed` */
+export function describeSuccesses(lab: Lab, outcomes: readonly StepOutcome[]): string[] {
+  const passed = lab.steps.filter(({ id }) =>
+    outcomes.some(({ step, status }) => step.id === id && status === 'passed'),
+  )
+  const names = namesOf(lab, passed)
+  const passes = passed.length === 1 ? `Step ${names} passes its tests.` : `Steps ${names} pass their tests.`
+  const unfinished = outcomes.filter(({ status }) => status !== 'passed')
+  return [...(passed.length > 0 ? [passes] : []), ...unfinished.map(describeUnfinished)]
+}
+
+function describeUnfinished(outcome: StepOutcome): string {
+  const { step } = outcome
+  return hasMistake(outcome)
+    ? `Step ${step.id} is not finished, and a later test may fail. To see why: npm run lab ${step.id}`
+    : `Step ${step.id} is not finished. So far, its tests find no mistake.`
+}
+
+export function describeFailure(outcome: StepOutcome): string {
+  const { id } = outcome.step
+  return `Step ${id} ${howItFails(outcome)}. To see why: npm run lab ${id}`
+}
+
+function howItFails(outcome: StepOutcome): string {
+  const { status, tests, problem, otherFault } = outcome
+  if (problem?.loop) return `has a loop that does not end, at ${problem.loop.file}:${problem.loop.line}`
+  if (ranOutOfTime(outcome)) return 'has run out of time in its tests'
+  if (status === 'wrong') return `fails ${mistakesOf(tests).length} of ${counted(tests.length, 'test')}`
+  if (status === 'broken') return 'cannot run its tests'
+  if (otherFault) return 'fails with your code of another step'
+  return hasMistake(outcome) ? 'fails a test that needs its later parts' : 'has skipped tests'
+}
+
+/** What the report of `npm run lab` begins with: the symptom, and the function at fault. */
+export function explainFailure(outcome: StepOutcome, code: Pick<LabCode, 'read'>): string[] {
+  return [symptomOf(outcome), faultOf(outcome, code)].flatMap((line) => (line ? shortened(line) : []))
+}
+
+function symptomOf(outcome: StepOutcome): string | undefined {
+  const { harm, tests } = outcome
+  if (harm) return harm.outcome
+  const test = failingTest(outcome)
+  if (test) {
+    const { failure } = test
+    const error = failure && failure.name !== 'AssertionError' && failure.message.split('\n')[0]
+    return `The test "${titleWithoutSource(test)}" fails${error ? `: ${error}` : '.'}`
+  }
+  const problem = reportedProblem(outcome)
+  if (problem) return problem.message.split('\n')[0]
+  const marked = tests.find(({ isLeftOut }) => isLeftOut)?.place?.file
+  if (marked) return `Remove the .only or .skip from ${marked}, and save your code again.`
+  const tool = tests.find(({ lacks }) => lacks)?.lacks
+  return tool && `They need ${tool}. To get what is missing: npm run doctor`
+}
+
+function faultOf({ blame, faultyStep }: StepOutcome, code: Pick<LabCode, 'read'>): string | undefined {
+  if (faultyStep) return `Fault in ${faultyStep.symbol ?? 'your code'} of step ${faultyStep.step}.`
+  if (!blame || blame.kind === 'none') return undefined
+  const { part } = blame
+  const named = `${part.symbol} (${part.file}${part.line === undefined ? '' : `:${part.line}`})`
+  if (isEmpty(part, code)) return `Fault in ${named}, which is empty.`
+  if (blame.kind === 'certain')
+    return `Fault in ${named}${blame.why ? `. ${blame.why}` : ', or a helper of yours that it calls.'}`
+  const others = blame.others.map(({ symbol }) => symbol)
+  return `Begin with ${named}. ${blame.why}${others.length > 0 ? ` Then check ${listed(others)}.` : ''}`
+}
+
+function isEmpty({ file, symbol, isFileMissing }: Part, code: Pick<LabCode, 'read'>): boolean {
+  return !isFileMissing && emptyParts(file, code.read(file)).includes(symbol)
+}
