@@ -28,6 +28,11 @@
  *
  * `start COMPONENT`: starts a component that you have stopped.
  *
+ * `stop NODE`: switches a node off, such as node-2. Its kubelet, kube-proxy, network and containers stop at once, as in
+ * a loss of power.
+ *
+ * `start NODE`: switches the node on again. Its pods restart as their restartPolicy says, unless they were evicted.
+ *
  * `load`: under --watch, loads your code of lab 1 or 2 although it fails its tests.
  *
  * `open SERVICE[:PORT] [-n NAMESPACE] [--port PORT]`: shows a Service in your browser, through the rules of a node's
@@ -87,8 +92,8 @@ const SUBCOMMANDS = new Map<string, Subcommand>([
   ['kubeconfig', { run: kubeconfig }],
   ['logs', { operand: 'component', options: ['follow'], run: (flags, component) => logs(component, flags) }],
   ['kill', { operand: 'component', run: (flags, component) => kill(component, flags) }],
-  ['stop', { operand: 'component', advice: 'To stop the whole cluster, use "down".', run: stop }],
-  ['start', { operand: 'component', advice: 'To start the whole cluster, use "up".', run: start }],
+  ['stop', { operand: 'component or node', advice: 'To stop the whole cluster, use "down".', run: stop }],
+  ['start', { operand: 'component or node', advice: 'To start the whole cluster, use "up".', run: start }],
   ['load', { run: load }],
   ['open', { operand: 'Service', options: ['namespace', 'port'], run: (flags, service) => open(service, flags) }],
   ['explain', { operand: 'pod', options: ['namespace'], run: (flags, pod) => explain(pod, flags) }],

@@ -1,4 +1,4 @@
-/** `npm run cluster -- logs`, `kill`, `stop`, `start` and `load`: the subcommands about components. */
+/** `npm run cluster -- logs`, `kill`, `stop`, `start` and `load`: the subcommands about components and nodes. */
 
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
@@ -43,19 +43,24 @@ function followLog(file: string): void {
 }
 
 export async function kill(component: string, { name }: { name: string }): Promise<void> {
+  if (isNodeName(component)) {
+    throw new UsageError(
+      `"kill" takes a component. To switch a node off: npm run cluster -- stop ${component}${nameFlag(name)}`,
+    )
+  }
   const { killComponent } = await loadOperations()
   console.log(await killComponent(clusterDirectory(name), component))
   console.log(`To see it: npm run cluster -- status${nameFlag(name)}`)
 }
 
-export async function stop({ name }: { name: string }, component: string): Promise<void> {
-  const { stopComponent } = await loadOperations()
-  console.log(await stopComponent(clusterDirectory(name), component))
+export async function stop({ name }: { name: string }, target: string): Promise<void> {
+  const stopIt = isNodeName(target) ? (await loadNodePower()).switchNodeOff : (await loadOperations()).stopComponent
+  console.log(await stopIt(clusterDirectory(name), target))
 }
 
-export async function start({ name }: { name: string }, component: string): Promise<void> {
-  const { startComponent } = await loadOperations()
-  console.log(await startComponent(clusterDirectory(name), component))
+export async function start({ name }: { name: string }, target: string): Promise<void> {
+  const startIt = isNodeName(target) ? (await loadNodePower()).switchNodeOn : (await loadOperations()).startComponent
+  console.log(await startIt(clusterDirectory(name), target))
 }
 
 export async function load({ name }: { name: string }): Promise<void> {
@@ -73,6 +78,15 @@ export async function load({ name }: { name: string }): Promise<void> {
 /** They bring the bundler, which other subcommands do not need. */
 function loadOperations() {
   return import('#cluster/operations/control-component.ts')
+}
+
+function loadNodePower() {
+  return import('#cluster/operations/node-power.ts')
+}
+
+/** No component's name begins like this. So a mistake such as "node2" gets the list of nodes. */
+function isNodeName(name: string): boolean {
+  return name.startsWith('node')
 }
 
 function loggedComponents({ logs }: ClusterDirectory): string[] {

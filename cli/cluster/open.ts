@@ -15,6 +15,9 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { checkApiServerIsStarted } from './stopped-api-server.ts'
 
+const BROKEN =
+  'The cluster has stopped, or its Docker engine has, or the node that passed the requests on was switched off. ' +
+  'If another node is on, repeat this command.'
 const BROWSER_OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer.exe' }
 
 /** @param target "shop", "service/shop" or "shop:8080" */
@@ -44,7 +47,7 @@ export async function open(target: string, flags: { name: string; namespace: str
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve(false))
   })
   const isBroken = await Promise.race([interrupted, tunnel.broken.then(() => true)])
-  if (isBroken) console.error('The cluster has stopped, or its Docker engine has.')
+  if (isBroken) console.error(BROKEN)
   await tunnel.close()
   // Open connections would keep this process alive.
   process.exit(isBroken ? 1 : 0)

@@ -13,7 +13,7 @@ import { lastStartOf } from '#cluster/data/last-start.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { readLayout } from '#cluster/network/layout.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
-import { orphanedComponents, readState, runningState, stoppedNote } from '#cluster/processes/running-state.ts'
+import { orphanedComponents, readState, runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
 import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
@@ -36,7 +36,7 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const ownCode = state?.mine ? readCodeStatus(directory, state) : undefined
   const summary = { name, running: state !== undefined, ...state, nodes, ownCode, podCheck, ...(!state && { orphans }) }
   if (json) console.log(JSON.stringify(summary, null, 2))
-  else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes)}${etcdctlNote(directory)}`)
+  else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes, state)}${etcdctlNote(directory)}`)
   else if (orphans.length > 0) console.log(orphanTable(name, orphans))
   else console.log(await notRunning(directory))
   if (!state) process.exitCode = 1
@@ -102,10 +102,12 @@ async function nodesOf({ kubeconfig }: ClusterDirectory): Promise<NodeState[] | 
   }
 }
 
-function nodeTable(nodes: readonly NodeState[] | undefined): string {
+/** A node that was switched off a moment ago is still Ready, because the control plane has not noticed yet. */
+function nodeTable(nodes: readonly NodeState[] | undefined, { nodesOff = [] }: ClusterState): string {
   if (!nodes) return paint.open('The API server does not answer, so the state of the nodes is unknown.')
   const rows = nodes.map(({ name, status, address = '' }) => {
-    return [name, status === 'Ready' ? status : paint.open(status), address]
+    const shown = nodesOff.includes(name) ? `${status}, switched off` : status
+    return [name, shown === 'Ready' ? shown : paint.open(shown), address]
   })
   return alignColumns([['NODE', 'STATUS', 'ADDRESS'], ...rows])
 }
@@ -124,13 +126,13 @@ function statusTable(name: string, state: ClusterState): string {
 }
 
 /** A component that ends again and again has a process most of the time, so the table alone would look healthy. */
-function restartNote(name: string, { components }: ClusterState): string {
-  const lines = Object.entries(components).flatMap(([component, { restarts, stopped }]) => {
-    if (stopped) return [stoppedNote(name, component)]
-    if (restarts === 0) return []
+function restartNote(name: string, state: ClusterState): string {
+  const restarted = Object.entries(state.components).flatMap(([component, { restarts, stopped }]) => {
+    if (stopped || restarts === 0) return []
     const times = restarts === 1 ? 'once' : `${restarts} times`
     return [`${component} has ended ${times}. Its log says why: npm run cluster -- logs ${component}${nameFlag(name)}`]
   })
+  const lines = [...stoppedNotes(name, state), ...restarted]
   return lines.length === 0 ? '' : `\n\n${paint.open(lines.join('\n'))}`
 }
 

@@ -87,6 +87,9 @@ function startProcesses(
   })
   steps.onStop(() => supervisor.stop())
   controlSocket?.onComponentRequest((action, name) => supervisor[`${action}Component`](name))
+  controlSocket?.onPowerRequest((power, node) =>
+    power === 'off' ? supervisor.powerOff(node) : supervisor.powerOn(node),
+  )
   const renewal = startRenewal(directory, layout, supervisor.restartOneByOne)
   steps.onStop(() => renewal.stop())
   return supervisor

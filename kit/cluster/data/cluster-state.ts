@@ -35,5 +35,7 @@ export interface ClusterState {
   readonly runtime: 'docker' | 'fake'
   /** The name of the container in which the components run. Their process ids are then those in there. */
   readonly container?: string
+  /** The nodes that the user has switched off. Their components are stopped. */
+  readonly nodesOff?: readonly string[]
   readonly components: Readonly<Record<string, ComponentState>>
 }

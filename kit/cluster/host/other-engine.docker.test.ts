@@ -158,6 +158,19 @@ describe('a Docker engine that is somewhere else', skipWithout(process.env.CI ? 
     await expect.poll(() => cluster.state().components['cluster-dns']?.pid).toBeDefined()
   })
 
+  it('switches a node off and on', async () => {
+    const node = await cluster.kubectl('get', 'pod', 'my-app', '-o', 'jsonpath={.spec.nodeName}')
+    await cluster.npmScript('cluster', 'stop', node, '--name', name)
+    expect(await engine.docker.listContainers({ filters: { label: [`brain-and-muscle.node=${node}`] } })).toEqual([])
+    await cluster.npmScript('cluster', 'start', node, '--name', name)
+    await cluster.kubectl(
+      'wait',
+      'pod/my-app',
+      '--for=jsonpath={.status.containerStatuses[0].restartCount}=1',
+      '--timeout=500s',
+    )
+  })
+
   it('leaves nothing after a stop, and has the data at the next start', async () => {
     expect(await tokenFiles()).not.toEqual([])
     await cluster.down()

@@ -2,10 +2,11 @@
  * A node of the cluster, as far as the network goes: a container with a network stack, and nothing running in it.
  *
  * All traffic of the node's pods passes this stack, so this is where kube-proxy's rules act. The kubelet and the
- * kube-proxy of the node are processes on the host. Stopping the container is a node failure; starting it
+ * kube-proxy of the node are processes on the host. Stopping the container is like pulling the node's cable; starting it
  * again brings routes and given rules back (kit/cluster/images/rootfs/node-init.sh), and kube-proxy brings its own.
  */
 import { createHash } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
 import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
@@ -35,8 +36,11 @@ export interface NodeContainerOptions {
   readonly kubeletFolder?: string | undefined
 }
 
-const NODE_LABEL = 'brain-and-muscle.node'
+/** The containers of the node's pods have this label, too. */
+export const NODE_LABEL = 'brain-and-muscle.node'
 const CONFIG_LABEL = 'brain-and-muscle.config'
+
+const LOOK_AGAIN_MS = 500
 
 const SYSCTLS = {
   'net.ipv4.ip_forward': '1',
@@ -64,10 +68,42 @@ export async function ensureNodeContainer(docker: Dockerode, options: NodeContai
   if (present?.Config.Labels[CONFIG_LABEL] !== wanted) {
     await docker.createContainer({ ...body, name, Labels: { ...body.Labels, [CONFIG_LABEL]: wanted } })
   }
-  if (present?.State.Paused) await docker.getContainer(name).unpause()
+  await startNodeContainer(docker, name)
+  return name
+}
+
+/** Resolves with false if there is no such container, and otherwise when its network stack is ready to forward. */
+export async function startNodeContainer(docker: Dockerode, name: string): Promise<boolean> {
+  const present = await inspect(docker, name)
+  if (!present) return false
+  if (present.State.Paused) await docker.getContainer(name).unpause()
   await docker.getContainer(name).start().catch(unlessRunning)
   await untilReady(docker, name)
-  return name
+  return true
+}
+
+/**
+ * Kills the container of a node and those of its pods. They are not removed, so the kubelet later finds out how they
+ * have ended. The engine may still be starting a container for the killed kubelet, so this looks again after a pause.
+ */
+export async function killContainersOfNode(docker: Dockerode, clusterName: string, nodeName: string): Promise<void> {
+  const label = [`${CLUSTER_LABEL}=${clusterName}`, `${NODE_LABEL}=${nodeName}`]
+  const listRunning = () => docker.listContainers({ filters: { label } })
+  let running = await listRunning()
+  do {
+    await Promise.all(running.map(({ Id }) => killContainer(docker, Id)))
+    await sleep(LOOK_AGAIN_MS)
+    running = await listRunning()
+  } while (running.length > 0)
+}
+
+async function killContainer(docker: Dockerode, id: string): Promise<void> {
+  try {
+    await docker.getContainer(id).kill()
+  } catch (error) {
+    // It may have ended in the meantime, for which engines have different errors.
+    if ((await inspect(docker, id))?.State.Running) throw error
+  }
 }
 
 function containerBody(options: NodeContainerOptions): Dockerode.ContainerCreateOptions {

@@ -8,6 +8,7 @@ vi.mock('../components/bundle-programs.ts', () => ({
 }))
 vi.mock('../processes/running-state.ts', () => ({
   runningState: async () => ({ mine: '3', components: { running: { pid: 'none' }, stopped: { stopped: true } } }),
+  switchedOffNodeOf: () => undefined,
 }))
 
 it('a kill says that the earlier code still runs, and a start that the component stays stopped', async () => {

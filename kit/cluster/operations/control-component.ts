@@ -16,7 +16,14 @@ import { type ClusterDirectory, nameFlag } from '../data/cluster-directory.ts'
 import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import { type ComponentAction, sendComponentRequest } from '../processes/control-socket.ts'
-import { noSuchComponent, readState, runningState, stoppedNote } from '../processes/running-state.ts'
+import {
+  noSuchComponent,
+  readState,
+  runningState,
+  stoppedNote,
+  switchedOffNodeOf,
+  switchedOffNote,
+} from '../processes/running-state.ts'
 import { otherEngine } from './engine-problems.ts'
 
 const SUPERVISOR_TIMEOUT_MS = 30_000
@@ -63,7 +70,7 @@ function withWhichCode({ watch }: ClusterState, { code }: ComponentState): strin
 }
 
 /** @param otherwise what is true of the component if the learner's code cannot be bundled */
-async function bundleAgain(
+export async function bundleAgain(
   directory: ClusterDirectory,
   state: ClusterState,
   component: string,
@@ -77,18 +84,25 @@ async function bundleAgain(
   }
 }
 
+/** Also throws if the component's node is switched off. */
 async function findComponent(
   directory: ClusterDirectory,
   component: string,
 ): Promise<{ state: ClusterState; found: ComponentState }> {
-  const state = await runningState(directory)
-  if (!state) throw new Error(`The cluster "${directory.name}" is not running.`)
+  const state = await demandRunning(directory)
   const found = Object.hasOwn(state.components, component) ? state.components[component] : undefined
   if (!found) throw new Error(noSuchComponent(component, Object.keys(state.components)))
+  const node = switchedOffNodeOf(component, state)
+  if (node) throw new Error(`${component} cannot run, because ${switchedOffNote(directory.name, node)}`)
   return { state, found }
 }
 
-/** Sends the request, and waits until the state file shows its effect. */
+export async function demandRunning(directory: ClusterDirectory): Promise<ClusterState> {
+  const state = await runningState(directory)
+  if (!state) throw new Error(`The cluster "${directory.name}" is not running.`)
+  return state
+}
+
 async function askSupervisor(
   directory: ClusterDirectory,
   { controlSocket }: ClusterState,
@@ -96,14 +110,31 @@ async function askSupervisor(
   component: string,
 ): Promise<void> {
   const isHeard = await sendComponentRequest(controlSocket, action, component)
+  await waitForSupervisor(directory, isHeard, `${action} ${component}`, ({ components }) => {
+    const found = components[component]
+    return found !== undefined && (action === 'stop' ? found.stopped === true : !found.stopped)
+  })
+}
+
+/**
+ * Waits until the state file shows the effect of a request.
+ *
+ * @param request for the error: "stop etcd-1"
+ */
+export async function waitForSupervisor(
+  directory: ClusterDirectory,
+  isHeard: boolean,
+  request: string,
+  isDone: (state: ClusterState) => boolean,
+): Promise<void> {
   const deadlineMs = Date.now() + SUPERVISOR_TIMEOUT_MS
   while (isHeard && Date.now() < deadlineMs) {
-    const found = readState(directory)?.components[component]
-    if (found && (action === 'stop' ? found.stopped : !found.stopped)) return
+    const state = readState(directory)
+    if (state && isDone(state)) return
     await sleep(POLL_MS)
   }
   throw new Error(
-    `The process that manages the cluster did not ${action} ${component}. It may be suspended, or belong to an earlier ` +
+    `The process that manages the cluster did not ${request}. It may be suspended, or belong to an earlier ` +
       `version of the kit. Stop the cluster with "npm run cluster -- down${nameFlag(directory.name)}", and start it again.`,
   )
 }

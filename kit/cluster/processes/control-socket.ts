@@ -1,7 +1,7 @@
 /**
  * A local socket through which other commands find the supervisor of a cluster, and ask it to stop the cluster, to
- * stop, start or reload one component, or to load the learner's files. There is no answer: the state file shows
- * what the supervisor has done.
+ * stop, start or reload one component, to switch a node off or on, or to load the learner's files. There is no answer:
+ * the state file shows what the supervisor has done.
  *
  * Each start has a socket with a new name, so only this supervisor can accept a connection. A process id cannot tell
  * that, because ids are reused. And a signal cannot stop a supervisor in order on Windows.
@@ -16,27 +16,33 @@ import { localSocketPath } from '#kit/system/processes.ts'
 export interface ControlSocket {
   readonly path: string
   onComponentRequest(listener: (action: ComponentAction, component: string) => void): void
+  onPowerRequest(listener: (power: Power, node: string) => void): void
   onLoadRequest(listener: () => void): void
   close(): void
 }
 
 export type ComponentAction = 'stop' | 'start' | 'reload'
+export type Power = 'off' | 'on'
 
 const STOP = 'stop\n'
 const LOAD = 'load\n'
 const COMPONENT_REQUEST = /^(stop|start|reload) (\S+)\n$/
+const POWER_REQUEST = /^power (off|on) (\S+)\n$/
 
 /** Undefined if the folder for temporary files cannot hold a socket. The cluster runs all the same. */
 export async function openControlSocket(onStop: () => void): Promise<ControlSocket | undefined> {
   const path = localSocketPath(`brain-and-muscle-${randomBytes(8).toString('hex')}`)
   let onComponent: ((action: ComponentAction, component: string) => void) | undefined
+  let onPower: ((power: Power, node: string) => void) | undefined
   let onLoad: (() => void) | undefined
   const server = createServer((client) => {
     client.on('error', () => {})
     client.once('data', (bytes) => {
       const request = bytes.toString()
       const [, action, component] = COMPONENT_REQUEST.exec(request) ?? []
+      const [, power, node] = POWER_REQUEST.exec(request) ?? []
       if (component) onComponent?.(action as ComponentAction, component)
+      else if (node) onPower?.(power as Power, node)
       else if (request === STOP) onStop()
       else if (request === LOAD) onLoad?.()
     })
@@ -47,6 +53,9 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
       path,
       onComponentRequest(listener) {
         onComponent = listener
+      },
+      onPowerRequest(listener) {
+        onPower = listener
       },
       onLoadRequest(listener) {
         onLoad = listener
@@ -87,6 +96,11 @@ export function sendComponentRequest(
   component: string,
 ): Promise<boolean> {
   return send(path, `${action} ${component}\n`)
+}
+
+/** Resolves with whether a supervisor listens. */
+export function sendPowerRequest(path: string | undefined, power: Power, node: string): Promise<boolean> {
+  return send(path, `power ${power} ${node}\n`)
 }
 
 /** Whoever may write to a socket can connect. `listen` creates it at once, so a later `chmod` would leave a gap. */

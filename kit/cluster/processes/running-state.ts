@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { commandLine } from '#kit/system/processes.ts'
+import { listComponents } from '../components/component-list.ts'
 import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
 import { isGone, isSameFolder } from '../data/other-folders.ts'
@@ -61,7 +62,25 @@ export function stoppedNote(cluster: string, component: string): string {
   return `${component} is stopped. To start it again: npm run cluster -- start ${component}${nameFlag(cluster)}`
 }
 
-/** A note for each component that the user has stopped, and may have forgotten since. */
-export function stoppedNotes(cluster: string, { components }: ClusterState): string[] {
-  return Object.entries(components).flatMap(([name, { stopped }]) => (stopped ? [stoppedNote(cluster, name)] : []))
+export function switchedOffNote(cluster: string, node: string): string {
+  return `${node} is switched off. To switch it on: npm run cluster -- start ${node}${nameFlag(cluster)}`
+}
+
+/** A note for each node and component that the user has stopped, and may have forgotten since. */
+export function stoppedNotes(cluster: string, state: ClusterState): string[] {
+  const stopped = Object.entries(state.components).flatMap(([name, { stopped }]) => (stopped ? [name] : []))
+  return [
+    ...(state.nodesOff ?? []).map((node) => switchedOffNote(cluster, node)),
+    ...stopped.filter((name) => !switchedOffNodeOf(name, state)).map((name) => stoppedNote(cluster, name)),
+  ]
+}
+
+/** The node of this component, if that node is switched off. */
+export function switchedOffNodeOf(component: string, { nodesOff = [] }: ClusterState): string | undefined {
+  return nodesOff.find((node) => componentsOfNode(node).includes(component))
+}
+
+/** The names of its kubelet and its kube-proxy. A cluster that was started with `--without` may lack them. */
+export function componentsOfNode(node: string): string[] {
+  return listComponents([], [node]).flatMap((component) => (component.node ? [component.name] : []))
 }

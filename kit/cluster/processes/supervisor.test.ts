@@ -85,6 +85,33 @@ describe('the supervisor', () => {
     expect(spawn).toHaveBeenCalledTimes(2)
   })
 
+  it("kills a node's components, and starts them only when the node has power again", () => {
+    const children: (EventEmitter & { kill: ReturnType<typeof vi.fn>; environment: NodeJS.ProcessEnv })[] = []
+    const spawn = (_command: unknown, environment: NodeJS.ProcessEnv) => {
+      const fields = { pid: children.length + 1, exitCode: null, signalCode: null, kill: vi.fn(), environment }
+      const child = Object.assign(new EventEmitter(), fields)
+      children.push(child)
+      return child
+    }
+    const names = ['kubelet-node-1', 'kubelet-node-2', 'kube-proxy-node-2']
+    const components = names.map((name): Component => ({ name, program: 'kubelet', args: [] }))
+    const options = { directory, components, commandFor: () => ['kubelet'] as const, spawn }
+    const { state, powerOff, powerOn, startComponent } = startSupervisor({ ...options, about: { runtime: 'fake' } })
+
+    powerOff('node-2')
+    expect(children.map(({ kill }) => kill.mock.calls.flat())).toEqual([[], ['SIGKILL'], ['SIGKILL']])
+    children[1]!.emit('exit', null, 'SIGKILL')
+    startComponent('kubelet-node-2')
+    expect(state()).toMatchObject({ nodesOff: ['node-2'], components: { 'kubelet-node-2': { stopped: true } } })
+
+    // The end of the proxy is reported late.
+    powerOn('node-2')
+    children[2]!.emit('exit', null, 'SIGKILL')
+    expect(state().nodesOff).toBeUndefined()
+    expect(Object.values(state().components)).toEqual([1, 4, 5].map((pid) => ({ pid, restarts: 0 })))
+    expect(children[3]!.environment).toEqual({ CLUSTER_AFTER_POWER_LOSS: '1' })
+  })
+
   it('restarts all components on request, one by one', async () => {
     const { state, restartOneByOne } = run(FOREVER, ['first', 'second'])
     const before = state().components

@@ -3,8 +3,8 @@
  *
  * Guarantees: a component that exits is started again, at once the first time, later with a growing pause; each process
  * writes to its own log file; `stop` returns when each has ended, or was killed some seconds ago; `state.json` always names every live process, so that
- * `cluster down` can clean up even after this process itself was killed. Only a component that the user has stopped
- * stays down.
+ * `cluster down` can clean up even after this process itself was killed. Only a component that the user has stopped,
+ * or whose node is switched off, stays down.
  */
 
 import { spawn } from 'node:child_process'
@@ -16,6 +16,7 @@ import { type BundledCode, isSameCode } from '#loading/own-texts.ts'
 import type { Component } from '../components/components.ts'
 import { type ClusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState, LoadedCode } from '../data/cluster-state.ts'
+import { componentsOfNode } from './running-state.ts'
 
 /** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
 export interface ComponentProcess extends EventEmitter {
@@ -75,6 +76,9 @@ export function startSupervisor(options: SupervisorOptions) {
   const running = new Map<string, { child?: ComponentProcess | undefined; restarts: number }>()
   const pauses = new Map<string, NodeJS.Timeout>()
   const keptDown = new Set<string>()
+  const nodesOff = new Set<string>()
+  /** The components whose next process is the first one after a loss of power. */
+  const booting = new Set<string>()
   const reloading = new Set<string>()
   const loaded = new Map<string, LoadedCode>()
   let stopping = false
@@ -91,7 +95,13 @@ export function startSupervisor(options: SupervisorOptions) {
         code: loaded.get(name),
       },
     ])
-    return { supervisorPid: process.pid, startedAt, ...about, components: Object.fromEntries(entries) }
+    return {
+      supervisorPid: process.pid,
+      startedAt,
+      ...about,
+      ...(nodesOff.size > 0 && { nodesOff: [...nodesOff].sort() }),
+      components: Object.fromEntries(entries),
+    }
   }
 
   /** For listeners and timers: an error there would end this process, and leave the components running. */
@@ -109,11 +119,9 @@ export function startSupervisor(options: SupervisorOptions) {
   function start(component: Component, restarts: number, pauseMs: number): void {
     recordCode(component)
     const command = [...commandFor(component), ...component.args] as const
-    const child = (options.spawn ?? spawnHere)(
-      command,
-      environmentFor?.(component) ?? {},
-      directory.logFile(component.name),
-    )
+    const environment = { ...environmentFor?.(component) }
+    if (booting.delete(component.name)) environment.CLUSTER_AFTER_POWER_LOSS = '1'
+    const child = (options.spawn ?? spawnHere)(command, environment, directory.logFile(component.name))
     const startedMs = Date.now()
     running.set(component.name, { child, restarts })
     const onSpawn = () => writeJsonFile(directory.stateFile, state())
@@ -157,12 +165,12 @@ export function startSupervisor(options: SupervisorOptions) {
     }
   }
 
-  function stopComponent(name: string): void {
+  function stopComponent(name: string, signal: NodeJS.Signals = 'SIGTERM'): void {
     const found = running.get(name)
     if (!found || stopping || keptDown.has(name)) return
     keptDown.add(name)
     clearTimeout(pauses.get(name))
-    if (found.child) void stopChild(found.child)
+    if (found.child) void stopChild(found.child, signal)
     else recordStop(name, found.restarts)
   }
 
@@ -174,7 +182,8 @@ export function startSupervisor(options: SupervisorOptions) {
 
   function startComponent(name: string): void {
     const component = components.find((each) => each.name === name)
-    if (!component || stopping || !isStopped(name)) return
+    const hasPower = ![...nodesOff].flatMap(componentsOfNode).includes(name)
+    if (!component || stopping || !isStopped(name) || !hasPower) return
     keptDown.delete(name)
     start(component, running.get(name)!.restarts, RESTART_FIRST_MS)
   }
@@ -191,6 +200,24 @@ export function startSupervisor(options: SupervisorOptions) {
     } else start(component, restarts, RESTART_FIRST_MS)
   }
 
+  function powerOff(node: string): void {
+    if (stopping) return
+    nodesOff.add(node)
+    for (const name of componentsOfNode(node)) stopComponent(name, 'SIGKILL')
+    writeJsonFile(directory.stateFile, state())
+  }
+
+  function powerOn(node: string): void {
+    if (stopping || !nodesOff.delete(node)) return
+    for (const name of componentsOfNode(node)) {
+      keptDown.delete(name)
+      booting.add(name)
+      // This also works if the killed process has not ended yet.
+      reloadComponent(name)
+    }
+    writeJsonFile(directory.stateFile, state())
+  }
+
   add(options.components)
   return {
     state,
@@ -201,6 +228,10 @@ export function startSupervisor(options: SupervisorOptions) {
     startComponent: guarded(startComponent),
     /** Replaces the process with one of the program's present code. That does not count as a restart either. */
     reloadComponent: guarded(reloadComponent),
+    /** Kills the components of a node, and keeps them down until `powerOn`. */
+    powerOff: guarded(powerOff),
+    /** Starts all components of the node, also one that was stopped before the node was switched off. */
+    powerOn: guarded(powerOn),
     /** Ends one component after the other, each when the one before has had time to come back. */
     async restartOneByOne(pauseMs = HEALTHY_AFTER_MS): Promise<void> {
       for (const { name } of components) {
@@ -235,8 +266,8 @@ const spawnHere: SpawnComponent = ([program, ...args], environment, logFile) => 
   return child
 }
 
-/** SIGTERM, and SIGKILL for who does not listen. */
-function stopChild(child: ComponentProcess): Promise<void> {
+/** Sends the signal, and later SIGKILL if the process has not ended. */
+function stopChild(child: ComponentProcess, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
   return new Promise((resolve) => {
     const kill = setTimeout(() => child.kill('SIGKILL'), STOP_GRACE_MS)
@@ -246,7 +277,7 @@ function stopChild(child: ComponentProcess): Promise<void> {
       clearTimeout(giveUp)
       resolve()
     })
-    child.kill('SIGTERM')
+    child.kill(signal)
   })
 }
 

@@ -4,13 +4,13 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { familyOf } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { parseThresholds } from '#kubelet/given/eviction/thresholds.ts'
-import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
 import type { NodeNetwork } from '#kubelet/given/node/dual-stack.ts'
 import { MAX_PODS } from '#kubelet/given/node/node-resources.ts'
@@ -24,6 +24,7 @@ import { engineFiles } from '../host/engine-files.ts'
 import { nodeContainerName, runInNode } from '../network/node-container.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { connectionOf } from './api-server-connection.ts'
+import { bootFakeRuntime } from './boot-fake-runtime.ts'
 import { withVolumesIn } from './own-volumes.ts'
 import { countOf, millisecondsOf, parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 
@@ -43,7 +44,7 @@ export const start: StartProgram = async (argv) => {
   const hostVolume = process.env.CLUSTER_HOST_VOLUME
   return startKubelet({
     client: flags.localVolumeDir ? withVolumesIn(flags.localVolumeDir, client) : client,
-    runtime: traceRuntime(await runtimeFor(flags)),
+    runtime: traceRuntime(await runtimeFor(flags, client)),
     nodeName: flags.hostnameOverride,
     ...network,
     secondNetwork,
@@ -112,9 +113,9 @@ function runInNodeOf({ clusterName, hostnameOverride }: Flags): RunAsRoot {
   return (command) => runInNode(docker, nodeContainerName(clusterName, hostnameOverride), command)
 }
 
-async function runtimeFor(flags: Flags): Promise<RuntimeService & ImageService> {
+async function runtimeFor(flags: Flags, client: ApiClient): Promise<RuntimeService & ImageService> {
   if (flags.containerRuntimeEndpoint) return criRuntime(flags, flags.containerRuntimeEndpoint)
-  return flags.runtime === 'fake' ? createFakeRuntime() : dockerRuntime(flags)
+  return flags.runtime === 'fake' ? bootFakeRuntime(client, flags.hostnameOverride) : dockerRuntime(flags)
 }
 
 async function criRuntime({ clusterName, hostnameOverride: nodeName, podCidr, rootDir }: Flags, endpoint: string) {

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
 import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
+import type { RuntimeService } from '#kit/contracts/cri.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
-import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { readMachine } from '#kubelet/given/node/machine.ts'
 import { MAX_PODS } from '#kubelet/given/node/node-resources.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
@@ -14,6 +14,7 @@ import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
+import { bootFakeRuntime } from './boot-fake-runtime.ts'
 import { countOf, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
 
@@ -46,14 +47,14 @@ export const start: StartProgram = async (argv) => {
     nodeContainer,
     sandboxImage: 'brain-and-muscle/pause:1',
   }
-  const cri = flags.runtime === 'fake' ? createFakeRuntime() : createDockerRuntime(connectDocker(), place)
+  const isFake = flags.runtime === 'fake'
   const memory = canonicalQuantity(`${Math.floor(totalmem() / 1024)}Ki`)
   const allocatable = {
     cpu: String(availableParallelism()),
     memory,
     pods: String(countOf('--max-pods', flags.maxPods)),
   }
-  const readNodeInfo = async () => {
+  const readNodeInfo = async (cri: RuntimeService) => {
     const { runtimeName, runtimeVersion } = await cri.version()
     const containerRuntimeVersion = `${runtimeName}://${runtimeVersion}`
     const given = { name, ip, podCidr, kubeletPort: Number(flags.port), containerRuntimeVersion }
@@ -75,16 +76,17 @@ export const start: StartProgram = async (argv) => {
   const tlsFiles = [flags.tlsCertFile, flags.tlsPrivateKeyFile, flags.clientCaFile]
   const [cert, key, clientCa] = tlsFiles.map((path) => path && readFileSync(path, 'utf8'))
   const port = Number(flags.port)
-  return startSmall(`kubelet ${name}`, flags.kubeconfig, (context) => {
+  return startSmall(`kubelet ${name}`, flags.kubeconfig, async (context) => {
+    const cri = isFake ? await bootFakeRuntime(context.client, name) : createDockerRuntime(connectDocker(), place)
     if (cert && key && clientCa) {
       const server = kubeletServer({ address: flags.address, port, tls: { cert, key, clientCa } })
       serveLogs(context, server, name, cri).catch((error: unknown) => context.log.error('no logs are served', error))
     }
     // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no
     // ports.
-    const isFake = flags.runtime === 'fake'
     const client = isFake ? withKubeletPort(context.client, port) : context.client
-    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri, readNodeInfo })
+    const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri) }
+    return kubeletInCluster(runKubelet, { ...context, client }, host)
   })
 }
 

@@ -13,6 +13,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith, itWith } from '#testing/tools.ts'
 import { createTestCluster, despiteElections, isRunning } from '#tests/testing/test-cluster.ts'
+import { NODE_LABEL } from '../network/node-container.ts'
 
 const name = `e2e-${process.pid}`
 const { directory, up, down, kubectl, state, npmScript, forget } = createTestCluster(name)
@@ -274,13 +275,32 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     ).toEqual(after)
   })
 
+  it('kills the containers of a node that is switched off, and its pods answer again after the boot', async () => {
+    const runningOn = async (node: string) =>
+      (await ourContainers()).filter(({ Labels, State }) => Labels[NODE_LABEL] === node && State === 'running')
+    const pods = await helloPods()
+    const spared = (await runningOn('node-1')).map(({ Id }) => Id)
+    await npmScript('cluster', 'stop', 'node-2', '--name', name)
+    expect(await runningOn('node-2')).toEqual([])
+    expect((await runningOn('node-1')).map(({ Id }) => Id)).toEqual(spared)
+
+    await npmScript('cluster', 'start', 'node-2', '--name', name)
+    const answers = await askUntil(
+      () => whoAnswers(40),
+      (those) => those.size === 4,
+    )
+    expect(answers).toEqual(pods)
+  })
+
   it('keeps all objects while it is stopped, and leaves no process or container running', async () => {
+    // The next start switches it on.
+    await npmScript('cluster', 'stop', 'node-2', '--name', name)
     const uid = await kubectl('get', 'deployment', 'hello', '-o', 'jsonpath={.metadata.uid}')
-    const pids = Object.values(state().components).map(({ pid }) => pid)
+    const pids = Object.values(state().components).flatMap(({ pid }) => pid ?? [])
     await down()
     expect(await ourContainers()).toEqual([])
     expect((await docker.listNetworks()).map(({ Name }) => Name)).not.toContain(`bm-${name}`)
-    for (const pid of pids) expect(await isRunning(pid!)).toBe(false)
+    for (const pid of pids) expect(await isRunning(pid)).toBe(false)
 
     await up()
     expect(await kubectl('get', 'deployment', 'hello', '-o', 'jsonpath={.metadata.uid}')).toBe(uid)

@@ -47,6 +47,13 @@ afterAll(() => {
 const stateFile = () => clusterDirectory('default', folder.path).stateFile
 const state = () => readJsonFile<ClusterState>(stateFile())!
 
+/** Returns the output of `npm run cluster`. */
+async function type(exitCode: number, ...args: string[]): Promise<string> {
+  const command = folder.run(['cluster', ...args])
+  expect(await command.exitCode, command.output()).toBe(exitCode)
+  return command.output()
+}
+
 async function startAndConnect() {
   const start = folder.run(['up', '--detach', ...SMALL])
   expect(await start.exitCode, start.output()).toBe(0)
@@ -96,11 +103,6 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
   })
 
   it('keeps a stopped component down until it is started, and says how to reach etcd', async () => {
-    const type = async (exitCode: number, ...args: string[]) => {
-      const command = folder.run(['cluster', ...args])
-      expect(await command.exitCode, command.output()).toBe(exitCode)
-      return command.output()
-    }
     await type(0, 'up', '--detach', ...SMALL)
     expect(await type(1, 'stop')).toContain('To stop the whole cluster, use "down".')
     expect(await type(1, 'stop', 'apiserver')).toContain('It has etcd-1, kube-apiserver,')
@@ -124,6 +126,30 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
 
     await type(0, 'start', 'kube-apiserver')
     await expect.poll(() => type(0, 'status')).toMatch(/^kube-apiserver +\d+ +0.*^node-1 +Ready/ms)
+  })
+
+  it('switches a node off and on, and its simulated pods follow their restart policies', async () => {
+    const client = await startAndConnect()
+    const namespace = 'default'
+    for (const restartPolicy of ['Always', 'Never']) {
+      const metadata = { namespace, name: restartPolicy.toLowerCase(), labels: { test: 'power' } }
+      const spec = { nodeName: 'node-1', restartPolicy, containers: [{ name: 'main', image: 'web' }] }
+      await client.create<Pod>(resources.pods, { metadata, spec })
+    }
+    const pods = async () => {
+      const { items } = await client.list<Pod>(resources.pods, { namespace, labelSelector: 'test=power' })
+      return items.map(({ status }) => `${status?.phase} ${status?.containerStatuses?.[0]?.restartCount}`)
+    }
+    await expect.poll(pods).toEqual(['Running 0', 'Running 0'])
+
+    expect(await type(1, 'stop', 'node-2')).toContain('It has node-1.')
+    await type(0, 'stop', 'node-1')
+    expect(components().join()).not.toMatch(/kubelet\.mjs|kube-proxy\.mjs/)
+    expect(await type(0, 'status')).toMatch(/^node-1 +Ready, switched off/m)
+    expect(await type(1, 'start', 'kubelet-node-1')).toContain('npm run cluster -- start node-1')
+
+    await type(0, 'start', 'node-1')
+    await expect.poll(pods).toEqual(['Running 1', 'Failed 0'])
   })
 
   it('says Ready only when the controllers have begun', async () => {

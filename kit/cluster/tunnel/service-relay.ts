@@ -14,7 +14,7 @@ import { describeError } from '#kit/contracts/log.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
 import type { ClusterLayout } from '../network/layout.ts'
 import { CLUSTER_LABEL } from '../network/network.ts'
-import { nodeContainerName } from '../network/node-container.ts'
+import { NODE_LABEL, nodeContainerName } from '../network/node-container.ts'
 import { openTunnel, type Tunnel } from './tunnel.ts'
 
 export interface Relay {
@@ -25,16 +25,19 @@ export interface Relay {
 const MAX_CONNECTIONS = 256
 const NOT_LOCAL = 'This relay takes only requests for 127.0.0.1 or localhost.'
 
-/** A tunnel into the network of the first node that is on. Its container is removed with the cluster. */
+/**
+ * A tunnel into the network of the first node that is on. Its container ends when that node is switched off, and
+ * is removed with the cluster.
+ */
 export async function enterNode(docker: Dockerode, { dockerName = '', nodes }: ClusterLayout): Promise<Tunnel> {
   const filters = { label: [`${CLUSTER_LABEL}=${dockerName}`], status: ['running'] }
   const running = (await docker.listContainers({ filters })).flatMap(({ Names }) => Names)
-  const node = nodes.map(({ name }) => nodeContainerName(dockerName, name)).find((name) => running.includes(`/${name}`))
+  const node = nodes.find(({ name }) => running.includes(`/${nodeContainerName(dockerName, name)}`))?.name
   if (!node) throw new Error('No node of this cluster is on. "docker ps --all" shows their containers.')
   return openTunnel(docker, {
     Image: DEMO_IMAGE,
-    Labels: { [CLUSTER_LABEL]: dockerName },
-    HostConfig: { NetworkMode: `container:${node}`, CapDrop: ['ALL'] },
+    Labels: { [CLUSTER_LABEL]: dockerName, [NODE_LABEL]: node },
+    HostConfig: { NetworkMode: `container:${nodeContainerName(dockerName, node)}`, CapDrop: ['ALL'] },
   })
 }
 
