@@ -28,6 +28,7 @@ export function readUpFlags(args: string[]): UpFlags {
       mine: { type: 'string' },
       watch: { type: 'boolean' },
       runtime: { type: 'string', default: 'docker' },
+      cloud: { type: 'boolean' },
       port: { type: 'string' },
       'etcd-endpoints': { type: 'string' },
       'eviction-hard': { type: 'string' },
@@ -47,6 +48,7 @@ export function readUpFlags(args: string[]): UpFlags {
   if (values.watch) checkWatch(values)
   const small = values.small === undefined ? undefined : smallLabs(values.small)
   if (small) checkSmall(small, values)
+  if (values.cloud) checkCloud(values)
   const ifGiven = <T>(text: string | undefined, read: (text: string) => T) =>
     text === undefined ? undefined : read(text)
   return {
@@ -57,6 +59,7 @@ export function readUpFlags(args: string[]): UpFlags {
     mine: values.mine,
     watch: values.watch,
     runtime: oneOf('--runtime', values.runtime, ['docker', 'fake']),
+    cloud: values.cloud,
     port: ifGiven(values.port, (text) => wholeNumber('--port', text, 1, 65_535)),
     etcdEndpoints: ifGiven(values['etcd-endpoints'], endpoints),
     evictionHard: values['eviction-hard'],
@@ -83,6 +86,17 @@ function checkWatch(values: Readonly<Record<string, string | boolean | undefined
   if (values['in-process']) {
     throw new UsageError('--watch cannot be used with --in-process: it loads your code by restarting single processes.')
   }
+}
+
+function checkCloud({ runtime, small, without }: { runtime: string; small?: string; without?: string }): void {
+  const refuse = (flag: string, why: string) => {
+    throw new UsageError(`--cloud cannot be used with ${flag}: ${why}.`)
+  }
+  if (runtime === 'fake') refuse('--runtime fake', 'a load balancer is a real container, and needs real nodes')
+  if (small !== undefined)
+    refuse('--small', 'it needs the full components. For example, the small proxy has no node ports')
+  if (without?.split(',').includes('cloud-controller-manager'))
+    refuse('--without cloud-controller-manager', 'that component creates the load balancers')
 }
 
 function smallLabs(text: string): SmallLabs {

@@ -20,6 +20,8 @@
  *
  * `--runtime docker|fake`: docker runs real containers, fake only simulates them. The default is docker.
  *
+ * `--cloud`: give each Service of type LoadBalancer a real load balancer, which your browser finds at localhost.
+ *
  * `--port PORT`: the port of the API server. The default is 6443 (with --small, 7443), or the next free one.
  *
  * `--etcd-endpoints URLS`: use a running etcd, such as http://127.0.0.1:2379.

@@ -26,6 +26,13 @@ export interface StartupResult {
   readonly faults: readonly string[]
 }
 
+const TRY_LOAD_BALANCER = [
+  'Give it a load balancer, and find its URL among the annotations:',
+  '    kubectl expose deployment hello --name front --type LoadBalancer --port 8080',
+  '    kubectl describe service front',
+]
+const CLOUD_NOTE = 'With --cloud, step 4.9 does not run. A given controller asks Docker for load balancers instead.'
+
 export function findingsOf(result: BootResult & { ready: true }): Pick<StartupResult, 'limits' | 'faults'> {
   const { podCheck, exiting } = result
   const faults = [...exiting.values()].map(({ cause, remedy }) => `${cause}\n${remedy}`)
@@ -58,6 +65,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     ...(flags.runtime === 'fake'
       ? []
       : ['Open the Service in your browser:', `    npm run cluster -- open ${service}${name}`]),
+    ...(flags.cloud ? TRY_LOAD_BALANCER : []),
     'Kill a component, and see that it restarts:',
     `    npm run cluster -- kill kube-scheduler${name}`,
     `    npm run cluster -- status${name}`,
@@ -83,6 +91,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   if (container)
     lines.push('', `This Docker engine has its own network, so the components run in the container ${container}.`)
   if (flags.runtime === 'fake') lines.push('', paint.open('Runtime "fake": containers are only simulated.'))
+  if (flags.cloud) lines.push('', paint.open(CLOUD_NOTE))
   for (const limit of limits) lines.push('', paint.open(limit))
   if (flags.mine) lines.push('', ...ownCodeLines(directory, flags, flags.detach ?? false))
   for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false)) lines.push(paint.open(line))

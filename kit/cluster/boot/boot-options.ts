@@ -29,6 +29,8 @@ export interface BootOptions {
   readonly proxyMode?: ProxyMode | undefined
   /** The address families of pods and Services. IPv4 unless given. */
   readonly ipFamily?: IpFamilies | undefined
+  /** Whether Services of type LoadBalancer get real load balancers. It needs Docker. */
+  readonly cloud?: boolean | undefined
   /** When kubelets evict pods: "memory.available<100Mi". */
   readonly evictionHard?: string | undefined
   /** Whether the components record spans. It needs processes. */

@@ -184,6 +184,9 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
     await files
   }
 
+  // It is loaded only now, so that a start without a cloud takes no longer.
+  if (options.cloud) await steps.run(async () => (await import('./open-cloud.ts')).openCloud(boot, layout, host))
+
   const wayBack = await steps.run(() => protectData(boot, inContainer))
   boot.journal.wayBack = wayBack
 

@@ -32,6 +32,8 @@ import type { Boot } from './boot-context.ts'
 export interface HostContainer {
   readonly name: string
   readonly spawn: SpawnComponent
+  /** Opens a TCP connection on the cluster's network. */
+  readonly connect: Tunnel['connect']
   /** The time of the engine's machine, in milliseconds. Its clock may differ from ours. */
   now(): Promise<number>
   /** Appends to this file of the cluster what a component writes to its counterpart in the container. */
@@ -83,6 +85,7 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
   }
   return {
     name,
+    connect: tunnel.connect,
     spawn([, ...args], environment, logFile) {
       const changes = Object.entries(environment).map(([variable, value]) => [
         variable,

@@ -7,7 +7,7 @@ import { nodeNetworkV6 } from '../network/dual-stack.ts'
 import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
 import { demandNftables } from '../network/node-nftables.ts'
-import { removeOldPods } from '../network/remove-cluster.ts'
+import { removeAbandonedContainers } from '../network/remove-cluster.ts'
 import type { Boot } from './boot-context.ts'
 
 type Addresses = Pick<NodeLayout, 'ip' | 'podCidr'>
@@ -30,7 +30,7 @@ export async function startNodeContainers(
   inContainer: boolean,
 ): Promise<readonly string[]> {
   const { docker, options, warn } = boot
-  await removeOldPods(docker, layout.dockerName!)
+  await removeAbandonedContainers(docker, layout.dockerName!)
   const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
   if (node && options.proxyMode === 'nftables') await demandNftables(docker, node, options.ipFamily === 'dual')

@@ -12,7 +12,7 @@ import { type ComponentOptions, type Program, programsOf, sourceOf } from './com
 
 /** The options of a cluster that decide which code it runs. */
 export interface CodeOptions
-  extends Pick<ComponentOptions, 'small' | 'runtime' | 'proxyMode' | 'schedulerConfig' | 'etcdEndpoints'> {
+  extends Pick<ComponentOptions, 'small' | 'runtime' | 'proxyMode' | 'schedulerConfig' | 'etcdEndpoints' | 'cloud'> {
   readonly mine?: string | undefined
   readonly ownFiles?: readonly string[] | undefined
   readonly without?: readonly Program[] | undefined
@@ -55,8 +55,9 @@ export function runningFunctions(directory: ClusterDirectory, options: CodeOptio
 }
 
 /** A program contains these files, but calls them only with certain options. */
-function filesSwitchedOff({ runtime, proxyMode, schedulerConfig }: CodeOptions): string[] {
+function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud }: CodeOptions): string[] {
   const files: string[] = []
+  if (cloud) files.push('labs/04-controllers/src/cloud/load-balancer.ts')
   if (!schedulerConfig) files.push('labs/03-scheduler/src/own-plugin.ts')
   if (runtime === 'fake') files.push('labs/05-kubelet/src/docker-runtime.ts', 'labs/06-kube-proxy/src/stale-flows.ts')
   if (runtime === 'fake' || proxyMode !== 'nftables') files.push('labs/06-kube-proxy/src/nftables.ts')

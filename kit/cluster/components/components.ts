@@ -55,6 +55,7 @@ export interface ComponentOptions {
   readonly evictionHard?: string | undefined
   readonly small?: SmallLabs | undefined
   readonly watch?: boolean | undefined
+  readonly cloud?: boolean | undefined
 }
 
 /** Each draft of a controller runs then, and the usual 110 pods on each node could use up a laptop's memory. */
@@ -114,7 +115,7 @@ function plan(options: ComponentOptions, { name, program, node }: ListedComponen
         ...(options.small?.includes(4) && !isAllSmall(options.small) ? ['--with-big=true'] : []),
       ])
     case 'cloud-controller-manager':
-      return clientOfApiServer(options, program, LEADER_ELECT)
+      return clientOfApiServer(options, program, [...LEADER_ELECT, ...(options.cloud ? dockerAsCloud(options) : [])])
     case 'cluster-dns':
       return clusterDns(options)
     case 'kubelet':
@@ -254,6 +255,11 @@ function apiServer(options: ComponentOptions): Component {
 
 function clientOfApiServer({ directory }: ComponentOptions, program: Program, more: readonly string[] = []): Component {
   return { name: program, program, args: ['--kubeconfig', directory.kubeconfigOf(program), ...more] }
+}
+
+function dockerAsCloud({ directory, layout }: ComponentOptions): string[] {
+  const { dockerName = directory.name, network } = layout
+  return ['--cloud-provider', 'docker', '--cluster-name', dockerName, '--gateway', network.gateway]
 }
 
 function clusterDns(options: ComponentOptions): Component {

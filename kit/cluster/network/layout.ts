@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path'
 import type { InitialMember } from '#etcd/given/server/cluster.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { type ClusterDirectory, readJsonFile, setAside, writeJsonFile } from '../data/cluster-directory.ts'
+import { readLocalhostPorts } from '../data/localhost-ports.ts'
 import { hasSmallData } from '../small/small-cluster.ts'
 import type { ClusterNetwork } from './network.ts'
 import type { ClaimedNetwork } from './ownership.ts'
@@ -62,7 +63,8 @@ export async function decideLayout(directory: ClusterDirectory, options: LayoutO
   if (!known && existsSync(directory.layoutFile)) {
     setAside(directory.layoutFile, 'The cluster keeps its data, and may get other ports and addresses.')
   }
-  const ports = new FreePorts(directory.root, portsOfOtherClusters(directory))
+  const ofOthers = portsOfClusters(directory).filter(({ cluster }) => cluster !== basename(directory.root))
+  const ports = new FreePorts(directory.root, ofOthers)
   const apiServerPort =
     options.apiServerPort === undefined
       ? await ports.prefer(
@@ -104,11 +106,10 @@ export function readLayout(file: string): ClusterLayout | undefined {
   return isWhole && isList(layout.etcdMembers) && isList(layout.nodes) ? layout : undefined
 }
 
-/** Also of those that do not run now: when they do, they find their ports again. */
-function portsOfOtherClusters({ root, layoutFile }: ClusterDirectory): RememberedPort[] {
+/** Of all clusters beside this one, and of itself. Also of those that do not run now: when they do, they find their ports again. */
+export function portsOfClusters({ root, layoutFile }: ClusterDirectory): RememberedPort[] {
   const clusters = dirname(root)
-  const others = listFolder(clusters).filter((name) => name !== basename(root))
-  return others.flatMap((cluster) => {
+  return listFolder(clusters).flatMap((cluster) => {
     const layout = readLayout(join(clusters, cluster, basename(layoutFile)))
     if (!layout) return []
     const etcdPorts = layout.etcdMembers.flatMap(({ clientPort, peerPort }) => [clientPort, peerPort])
@@ -119,6 +120,7 @@ function portsOfOtherClusters({ root, layoutFile }: ClusterDirectory): Remembere
       ...dnsPort,
       ...etcdPorts,
       ...layout.nodes.map(({ kubeletPort }) => kubeletPort),
+      ...readLocalhostPorts({ root: join(clusters, cluster) }).values(),
     ]
     return ports.map((port) => ({ port, cluster }))
   })

@@ -6,6 +6,7 @@
  *   10.244.0.10+n   node n: a container with a network stack of its own
  *   10.244.n.0/24   the pods of node n
  *   10.244.255.0/24 other containers, after `docker network connect`. `node-init.sh` knows this range, too
+ *   10.244.255.100+n  load balancer n, with `--cloud`
  *
  * Needs only the Docker socket: routes and rules live in the node containers, never in the host's firewall.
  * A second cluster gets the next free /16, so that clusters run side by side. So does a cluster whose usual range
@@ -19,6 +20,8 @@ import { overlaps, rangesOfThisMachine, type UsedRange } from './host-routes.ts'
 export const CLUSTER_LABEL = 'brain-and-muscle.cluster'
 /** Carried by the network of a cluster that lives in a folder: the folder (see ownership.ts). */
 export const FOLDER_LABEL = 'brain-and-muscle.folder'
+/** Carried by the container of a load balancer: the uid of its Service. */
+export const BALANCER_LABEL = 'brain-and-muscle.balancer-of'
 
 export interface ClusterNetwork {
   /** All nodes and pods: "10.244.0.0/16". */
@@ -41,6 +44,12 @@ export function hostContainerIpOf({ gateway }: ClusterNetwork): string {
 export function nodeIpOf({ gateway }: ClusterNetwork, ordinal: number): string {
   const [a, b] = gateway.split('.')
   return `${a}.${b}.0.${10 + ordinal}`
+}
+
+/** Address of load balancer `ordinal`, counted from 1. The engine gives other containers the lowest free addresses. */
+export function balancerIpOf({ gateway }: Pick<ClusterNetwork, 'gateway'>, ordinal: number): string {
+  const [a, b] = gateway.split('.')
+  return `${a}.${b}.255.${100 + ordinal}`
 }
 
 /** The pods of node `ordinal`, counted from 1. */

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { hasOldLabels } from '#kubelet/given/docker/docker-labels.ts'
 import { removeNamedVolumes } from '#kubelet/given/docker/podman-volumes.ts'
-import { CLUSTER_LABEL } from './network.ts'
+import { BALANCER_LABEL, CLUSTER_LABEL } from './network.ts'
 
 type Found = Pick<Dockerode.ContainerInfo, 'Id' | 'Names' | 'Labels'> & Partial<Pick<Dockerode.ContainerInfo, 'Mounts'>>
 
@@ -35,10 +35,13 @@ export async function removeCluster(docker: Dockerode, clusterName: string, spar
   )
 }
 
-/** Removes the pods' containers that version 1.0 or older has left in a crash. Today's kubelets would not see them. */
-export async function removeOldPods(docker: Dockerode, clusterName: string): Promise<void> {
-  const old = (await containersOf(docker, clusterName)).filter(({ Labels }) => hasOldLabels(Labels))
-  await removeContainers(docker, old)
+/**
+ * Removes the containers from before a crash that nobody might take care of. Today's kubelets do not see the pods of
+ * version 1.0 or older. Load balancers have no controller in a start without `--cloud`, and are made anew in one with it.
+ */
+export async function removeAbandonedContainers(docker: Dockerode, clusterName: string): Promise<void> {
+  const isAbandoned = ({ Labels }: Found) => hasOldLabels(Labels) || BALANCER_LABEL in Labels
+  await removeContainers(docker, (await containersOf(docker, clusterName)).filter(isAbandoned))
 }
 
 /** @returns the ids of what was there. */

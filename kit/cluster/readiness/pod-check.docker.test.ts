@@ -19,7 +19,7 @@ import { PAUSE_IMAGE } from '../images/recipes.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import { CLUSTER_LABEL, claimNetwork, nodeIpOf, podCidrOf } from '../network/network.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
-import { removeOldPods } from '../network/remove-cluster.ts'
+import { removeAbandonedContainers } from '../network/remove-cluster.ts'
 import { checkPods } from './pod-check.ts'
 import type { TestPodPlace } from './test-pod.ts'
 
@@ -186,7 +186,7 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
       const kubelet = connectDocker(engine.docker)
       await engine.docker.createContainer({ ...body, name })
       const id = await kubelet.createContainer('today', body)
-      await removeOldPods(engine.docker, NAME)
+      await removeAbandonedContainers(engine.docker, NAME)
       expect(await kubelet.inspectContainer(name)).toBeUndefined()
       expect(await kubelet.listContainers(body.Labels)).toMatchObject([{ Id: id, Labels: body.Labels }])
       await kubelet.removeContainer(id)
