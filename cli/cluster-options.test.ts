@@ -5,6 +5,10 @@ it.each([
   ['--watch', 'name your labs'],
   ['--watch --mine 3 --detach', 'needs this terminal'],
   ['--watch --mine 3 --in-process', 'restarting single processes'],
+  ['--cloud --runtime fake', 'needs real nodes'],
+  ['--cloud --small', 'no node ports'],
+  ['--cloud --small 3', 'needs the full components'],
+  ['--cloud --without kube-scheduler,cloud-controller-manager', 'creates the load balancers'],
 ])('npm start -- %s is refused with the reason', (flags, reason) => {
   expect(() => readUpFlags(flags.split(' '))).toThrow(reason)
 })

@@ -59,7 +59,7 @@ const LAYERS = {
     ['engine', 'components', 'tunnel'],
     ['certificates', 'processes'],
     ['readiness'],
-    ['host'],
+    ['host', 'cloud'],
     ['programs', 'operations'],
     ['boot'],
   ],
