@@ -11,9 +11,12 @@ import { join } from 'node:path'
 import type axe from 'axe-core'
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { FINALIZER, URL_ANNOTATION } from '#controllers/given/cloud/finalizer.ts'
+import { resources } from '#kit/api/resources.ts'
 import { openBrowser } from '#testing/open-browser.ts'
 import { describeWith } from '#testing/tools.ts'
 import { renderJourney } from '../journey/render-journey.ts'
+import { describeObjects } from '../picture/describe-objects.ts'
 import type { OverviewPod } from '../picture/overview.ts'
 import type { ClusterView, ComponentView } from './cluster-view.ts'
 import type { Details, PageRequest } from './page-requests.ts'
@@ -146,6 +149,21 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     expect(await text('.kube-scheduler small')).toBe('starting again')
     change({ components: first.components })
     await page.waitForSelector('.kube-scheduler .box.running')
+  })
+
+  it('explains the container runtime, and links to a load balancer', async () => {
+    const url = 'http://localhost:8080'
+    const annotations = { [URL_ANNOTATION]: `javascript:alert(1) ${url} http://localhost:1@example.com` }
+    const service = { metadata: { namespace: 'default', name: 'shop', finalizers: [FINALIZER], annotations } }
+    const { balancers } = describeObjects((resource) => (resource === resources.services ? ([service] as never) : []))
+    change({ balancers })
+    await page.locator('.runtime').click()
+    await page.waitForSelector('#explanation h2::-p-text(Container runtime)')
+    await page.locator('.balancers .waiting').click()
+    await page.waitForSelector('#explanation h2::-p-text(Load balancer of shop)')
+    expect(await page.$$eval('#explanation a', (links) => links.map((link) => link.getAttribute('href')))).toEqual([
+      url,
+    ])
   })
 
   it('kills, scales, reads a log and deletes', async () => {

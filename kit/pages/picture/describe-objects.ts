@@ -1,11 +1,13 @@
 /** The objects of any cluster as an overview. The words are those of kubectl's columns. */
 import { summarizePod } from '#apiserver/given/tables/pods.ts'
+import { hasFinalizer, URL_ANNOTATION } from '#controllers/given/cloud/finalizer.ts'
 import type { Node, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { cpuMillicores } from '#kit/api/quantity.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import {
   type Health,
   type Overview,
+  type OverviewBalancer,
   type OverviewNode,
   type OverviewObject,
   type OverviewPod,
@@ -38,6 +40,7 @@ export function describeObjects(list: List): Omit<Overview, 'components'> {
       ...WORKLOADS.flatMap((kind) => describeWorkloads(list, kind)),
       ...services.filter(({ id }) => !BUILT_IN.includes(id)),
     ],
+    balancers: list<Service>(resources.services).filter(hasFinalizer).map(describeBalancer),
   }
 }
 
@@ -119,6 +122,19 @@ function describeService({ metadata: { namespace, name }, spec }: Stored<Service
     name,
     status: spec?.clusterIP ?? '',
     health: 'ready',
+  }
+}
+
+function describeBalancer({ metadata, status }: Stored<Service>): OverviewBalancer {
+  const { namespace, name, annotations } = metadata
+  const [ingress] = status?.loadBalancer?.ingress ?? []
+  return {
+    id: objectId('balancer', namespace, name),
+    service: objectId('services', namespace, name),
+    name,
+    address: ingress?.ip ?? ingress?.hostname,
+    // They become links, and every user who may edit the Service can write this annotation.
+    urls: annotations?.[URL_ANNOTATION]?.split(' ').filter((url) => /^https?:\/\/localhost:\d+$/.test(url)) ?? [],
   }
 }
 

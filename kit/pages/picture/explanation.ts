@@ -2,7 +2,17 @@
  * The answer to a click, as far as the picture and the timeline know it: what something is, what it does now, and why.
  */
 import { counted } from '#kit/counted.ts'
-import { CLUSTER, componentId, componentTitle, type Mark, nodeId, type Overview, timeOf, USER } from './overview.ts'
+import {
+  CLUSTER,
+  componentId,
+  componentTitle,
+  type Mark,
+  nodeId,
+  type Overview,
+  RUNTIME,
+  timeOf,
+  USER,
+} from './overview.ts'
 import { componentStories, kindStories } from './stories.ts'
 
 export interface Explanation<Action extends Labelled = Labelled> {
@@ -62,7 +72,7 @@ const MARK_TITLES: Readonly<Record<Mark['kind'], string>> = {
 export function explainOverview(id: string, overview: Overview, marks: readonly Mark[]): Explanation<never> {
   const [type, name = ''] = id.split('/')
   if (id === CLUSTER) return explainCluster(overview)
-  if (type === 'component') return explainComponent(name, overview, marks)
+  if (type === 'component') return explainComponent(name.startsWith(RUNTIME) ? RUNTIME : name, overview, marks)
   if (type === 'mark') return explainMark(Number(name), marks)
   const known = { chain: lastChain(marks, ({ about }) => about === id), actions: [] }
   const node = overview.nodes.find((each) => nodeId(each.name) === id)
@@ -71,6 +81,17 @@ export function explainOverview(id: string, overview: Overview, marks: readonly 
     const pods = counted(overview.pods.filter((pod) => pod.node === node.name).length, 'pod')
     const now = node.status && `${machine}Its status is ${node.status}, and it has ${pods}.`
     return { ...known, title: node.name, what: kindStories.Node!, now }
+  }
+  const balancer = overview.balancers?.find((each) => each.id === id)
+  if (balancer) {
+    const { name, address, service } = balancer
+    return {
+      title: `Load balancer of ${name}`,
+      what: kindStories.LoadBalancer!,
+      now: address ? `Its address is ${address}.` : 'It has no address yet. The Events of its Service say why.',
+      chain: lastChain(marks, ({ about }) => about === service),
+      actions: [],
+    }
   }
   const pod = overview.pods.find((each) => each.id === id)
   const object = pod ?? overview.objects.find((each) => each.id === id)

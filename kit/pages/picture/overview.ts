@@ -9,6 +9,8 @@ export interface Overview {
   readonly pods: readonly OverviewPod[]
   /** Workloads and Services. */
   readonly objects: readonly OverviewObject[]
+  /** Only a cluster in a cloud has them. */
+  readonly balancers?: readonly OverviewBalancer[] | undefined
 }
 
 export interface OverviewComponent {
@@ -56,6 +58,19 @@ export interface OverviewPod extends OverviewObject {
   readonly node?: string | undefined
 }
 
+/** The load balancer of a Service. */
+export interface OverviewBalancer {
+  readonly id: string
+  /** The id of its Service. */
+  readonly service: string
+  /** That of its Service. */
+  readonly name: string
+  /** Absent while the Service waits for it. */
+  readonly address?: string | undefined
+  /** Where a browser on this machine finds it. */
+  readonly urls: readonly string[]
+}
+
 /** Something that has happened: a dot in the timeline. */
 export interface Mark {
   /** Counts up. */
@@ -95,6 +110,8 @@ export type StepsOfFunctions = Readonly<Record<string, { readonly step: string; 
 export const USER = 'user'
 /** The id of the cluster as a whole. */
 export const CLUSTER = 'cluster'
+/** Each node has one. It is not among the `components`, because the cluster neither starts nor watches it. */
+export const RUNTIME = 'container-runtime'
 const KEPT_OUTAGES = 100
 
 export const componentId = (name: string): string => `component/${name}`
@@ -102,6 +119,7 @@ export const markId = (number: number): string => `mark/${number}`
 export const objectId = (resource: string, namespace: string | undefined, name: string): string =>
   `${resource}/${namespace ?? ''}/${name}`
 export const nodeId = (name: string): string => objectId('nodes', '', name)
+export const runtimeId = (node: string): string => componentId(`${RUNTIME}-${node}`)
 
 const TITLES: Readonly<Record<string, string>> = {
   [USER]: 'you',
@@ -110,6 +128,7 @@ const TITLES: Readonly<Record<string, string>> = {
   'kube-controller-manager': 'controller manager',
   'cloud-controller-manager': 'cloud controller',
   'cluster-dns': 'DNS',
+  [RUNTIME]: 'container runtime',
 }
 
 /** Of a component or a program: "scheduler", "kubelet node-2". */

@@ -77,10 +77,20 @@ export const componentStories: Readonly<Record<string, ComponentStory>> = {
     role: 'load balancers',
     does:
       'Runs the controllers that depend on a cloud provider. ' +
-      'Here, it gives each Service of the type LoadBalancer its addresses.',
-    talksTo: 'The API server: it watches Services and nodes, and writes the status of Services.',
-    lost: 'A new load balancer gets no address.',
+      'For each Service of the type LoadBalancer, it asks the cloud for a load balancer, and writes its address into ' +
+      'the Service.',
+    talksTo:
+      'The API server: it watches Services and nodes, and writes the status of Services. The cloud, which is Docker ' +
+      'after npm start -- --cloud. Without a cloud, it writes the addresses of the nodes.',
+    lost: 'Load balancers keep working. A new Service gets none, and a Service that has one cannot be deleted.',
     lab: 4,
+  },
+  'container-runtime': {
+    does:
+      'Pulls images, and starts and stops containers when the kubelet asks for it. ' +
+      'It is a separate program, such as containerd or Docker, and knows nothing about the API server.',
+    talksTo: 'The kubelet, which is its client. The kernel, which isolates the containers and limits their resources.',
+    lost: 'No container starts or stops, and the kubelet reports its node as NotReady.',
   },
   'cluster-dns': {
     role: 'names',
@@ -112,5 +122,8 @@ export const kindStories: Readonly<Record<string, string>> = {
   Job: 'Runs pods until enough of them have succeeded.',
   CronJob: 'Creates a Job at the times of its schedule.',
   Service: 'One name and one address for all ready pods that match its selector.',
+  LoadBalancer:
+    'It runs outside of the cluster, and passes connections on to the node port of its Service. ' +
+    'It checks the health of each node, and leaves out those that fail.',
   EndpointSlice: 'Lists the addresses of the pods behind a Service. kube-proxy makes its rules from it.',
 }

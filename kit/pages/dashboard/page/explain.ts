@@ -13,6 +13,8 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
   const known = explainOverview(id, cluster, cluster.marks)
   const component = cluster.components.find(({ name }) => componentId(name) === id)
   if (component) return { ...known, now: stateOf(component), actions: componentActions(component) }
+  const balancer = cluster.balancers?.find((each) => each.id === id)
+  if (balancer) return { ...known, actions: balancer.urls.map((href) => ({ label: `Open ${href}`, href })) }
   const address = addressOfId(id)
   if (!address) return known
   try {

@@ -8,13 +8,13 @@ import { isFinished as hasFinishedLessons } from '#course/lessons/progress.ts'
 import { Connection } from '../../cluster/page/connection.ts'
 import { openingPage } from '../../course-data/chapter-data.ts'
 import { html } from '../../elements.ts'
-import { componentId, componentTitle, type Overview } from '../../picture/overview.ts'
+import { componentId, componentTitle, type Overview, RUNTIME } from '../../picture/overview.ts'
 import { Picture } from '../../picture/page/picture.ts'
 import { componentStories, kindStories } from '../../picture/stories.ts'
 import { readRecord, readRecords } from '../../saved-work/page/saved-lessons.ts'
 import { readFile, stepStatus } from '../../saved-work/page/saved-work.ts'
 import type { ChapterOutline } from '../living-cluster-markup.ts'
-import { STARTING_OVERVIEW } from '../starting-overview.ts'
+import { CLOUD_CONTROLLER, STARTING_OVERVIEW } from '../starting-overview.ts'
 
 const OPENING = 'kit/examples/small/web.yaml'
 const DELETE_EVERY_MS = 12_000
@@ -71,7 +71,7 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
   function show(next: Overview): void {
     const isOwn = (program: string) => own.includes(chapterOf(program)!)
     const marked = next.components.map((each) => (isOwn(each.program) ? { ...each, says: 'yours' } : each))
-    overview = { ...next, components: marked }
+    overview = { ...next, components: [...marked, CLOUD_CONTROLLER] }
     picture.show(overview)
     root.dataset.yours = own.map(({ id }) => id).join(' ')
     hold.hidden = false
@@ -82,11 +82,14 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
     const object = [...overview.pods, ...overview.objects].find((each) => each.id === id)
     if (object) return [html('b', {}, `${object.kind} ${object.name}. `), kindStories[object.kind] ?? '']
     if (id.startsWith('nodes/')) return [html('b', {}, 'Node. '), kindStories.Node!]
+    if (id.startsWith(componentId(RUNTIME))) return [...aboutProgram(RUNTIME), 'Here, it is simulated.']
+    if (component === CLOUD_CONTROLLER)
+      return [...aboutProgram(component.program), 'This cluster has no cloud, so it does not run here.']
     if (!component) return [componentStories.user!.does]
     const chapter = chapterOf(component.program)
     const invitation = own.includes(chapter!) ? 'This one is yours.' : 'Build it yourself.'
     const link = chapter ? html('a', { href: openingPage(chapter) }, invitation) : ''
-    return [html('b', {}, `${componentTitle(component.name)}. `), `${componentStories[component.program]?.does} `, link]
+    return [...aboutProgram(component.program, component.name), link]
   }
 
   function setPaused(paused: boolean): void {
@@ -104,6 +107,10 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
     if (++deletions > MAX_DELETIONS) return setPaused(true)
     connection.ask({ do: 'run', script: `kubectl delete pod ${pod.name} --wait=false` }).catch(() => {})
   }, DELETE_EVERY_MS)
+}
+
+function aboutProgram(program: string, name = program): (string | Node)[] {
+  return [html('b', {}, `${componentTitle(name)}. `), `${componentStories[program]?.does} `]
 }
 
 function labOf(program: string): number | undefined {

@@ -8,10 +8,13 @@ import {
   componentTitle,
   nodeId,
   type Overview,
+  type OverviewBalancer,
   type OverviewComponent,
   type OverviewNode,
   type OverviewObject,
   type OverviewPod,
+  RUNTIME,
+  runtimeId,
   shortPodName,
   USER,
 } from '../overview.ts'
@@ -20,6 +23,7 @@ import {
 const NAMED_PODS = 8
 const DOTTED_PODS = 48
 const NAMED_OBJECTS = 6
+const NAMED_BALANCERS = 10
 
 /** @param caption the newest write */
 export function drawOverview(overview: Overview, caption: string): HTMLElement[] {
@@ -27,7 +31,21 @@ export function drawOverview(overview: Overview, caption: string): HTMLElement[]
   return [
     html('div', { class: 'upper' }, drawUser(), drawBrain(overview, caption)),
     html('div', { class: 'muscle' }, planeTitle('Muscle', 'nodes'), html('div', { class: 'nodes' }, ...nodes)),
+    ...(overview.balancers?.length ? [drawCloud(overview.balancers)] : []),
   ]
+}
+
+/** Those with an address come first. */
+function drawCloud(balancers: readonly OverviewBalancer[]): HTMLElement {
+  const sorted = balancers.toSorted((a, b) => Number(!a.address) - Number(!b.address))
+  const chips = sorted.slice(0, NAMED_BALANCERS).map(({ id, name, address, urls }) => {
+    const words = [html('small', {}, 'load balancer'), html('span', {}, name), html('small', {}, address ?? 'pending')]
+    const host = urls[0] ? html('small', {}, urls[0].replace(/^https?:\/\//, '')) : ''
+    return button(id, `chip ${address ? 'ready' : 'waiting'}`, ...words, host)
+  })
+  const more = balancers.length - NAMED_BALANCERS
+  if (more > 0) chips.push(button(CLUSTER, 'chip', `${more} more`))
+  return html('div', { class: 'cloud' }, planeTitle('Cloud', ''), html('div', { class: 'balancers' }, ...chips))
 }
 
 function drawUser(): HTMLElement {
@@ -119,6 +137,7 @@ function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, ove
         labelled(box, `${agent.program} of ${name}: ${agent.says}${agent.isMine ? ', your code' : ''}`),
       )
     })
+  const runtime = button(runtimeId(name), `box runtime ${machine === 'off' ? 'down' : ''}`, componentTitle(RUNTIME))
   const says = machine === 'on' ? status : `${machine.replace('-', ' ')} · ${status}`
   const pods = overview.pods.filter(({ node }) => node === name)
   const percent = Math.round(100 * (cpuShare ?? 0))
@@ -127,6 +146,7 @@ function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, ove
     'div',
     { class: `node ${machine}${/^not/i.test(status) ? ' not-ready' : ''}` },
     html('div', { class: 'agents' }, ...agents),
+    labelled(runtime, `${componentTitle(RUNTIME)} of ${name}`),
     html('div', { class: 'pods' }, ...drawPods(pods, nodeId(name))),
     html('div', { class: 'taints' }, ...taints.map((taint) => html('span', { title: 'A taint' }, taint))),
     button(nodeId(name), 'title', html('b', {}, name), html('small', {}, says), cpuShare === undefined ? '' : load),
