@@ -17,3 +17,16 @@ it('warns once above 100 pods, also where nodes have no lower limit', () => {
   const warnings = [100, 101, 3, 200].map((count) => warningsFor(pods(count, 'node-1')))
   expect(warnings).toEqual([[], [expect.stringContaining('more than 100 pods')], [], []])
 })
+
+it('says once for each controller that a node refuses its pods, and why', () => {
+  const refused = (name: string): Pod => ({
+    metadata: { ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true }] },
+    spec: { containers: [], nodeName: 'node-1' },
+    status: { phase: 'Failed', reason: 'OutOfcpu', message: 'Pod was rejected: no room' },
+  })
+  const warningsFor = createPodWarnings(false)
+  expect(warningsFor([refused('web'), refused('web'), ...pods(1, 'node-1', 'Failed')])).toEqual([
+    expect.stringMatching(/^node-1 has refused a pod of the ReplicaSet web \(OutOfcpu\).*no room.*the scheduler/s),
+  ])
+  expect(warningsFor([refused('web'), refused('db')])).toEqual([expect.stringContaining('ReplicaSet db')])
+})

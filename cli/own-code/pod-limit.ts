@@ -1,12 +1,16 @@
-/** Under `--watch`, each draft of a controller runs, and one that never counts its pods creates them without end. */
+/**
+ * Under `--watch`, each draft runs. A controller that never counts its pods creates them without end, and so does a right
+ * one if a scheduler sends its pods to nodes that refuse them.
+ */
 import { MAX_PODS_UNDER_WATCH } from '#cluster/components/components.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
-import type { Pod } from '#kit/api/objects.ts'
+import { controllerOf, type Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
 import { silentLog } from '#kit/contracts/log.ts'
+import { wasRejected } from '#kubelet/given/sync/pod-end.ts'
 
 const MANY_PODS = 100
 const COUNT_EVERY_MS = 1_000
@@ -28,6 +32,7 @@ export function watchPodCount(kubeconfig: string, hasLimit: boolean, stopping: A
 /** Returns a function that gives the warnings that are new. */
 export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => string[] {
   let fullNodes: string[] = []
+  let refusedOwners = new Map<string, Pod>()
   let hasWarnedOfMany = false
   return (pods) => {
     const before = fullNodes
@@ -35,6 +40,9 @@ export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => 
     const warnings = fullNodes
       .filter((node) => !before.includes(node))
       .map((node) => `${node} has reached its limit: under --watch, a node has room for ${MAX_PODS_UNDER_WATCH} pods.`)
+    const ownersBefore = refusedOwners
+    refusedOwners = findRefusedOwners(pods)
+    for (const [owner, pod] of refusedOwners) if (!ownersBefore.has(owner)) warnings.push(describeRefusal(pod))
     if (pods.length > MANY_PODS && !hasWarnedOfMany) {
       hasWarnedOfMany = true
       warnings.push(
@@ -44,6 +52,30 @@ export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => 
     }
     return warnings
   }
+}
+
+/** One refused pod of each controller that has any, by the controller's uid. */
+function findRefusedOwners(pods: readonly Pod[]): Map<string, Pod> {
+  const found = new Map<string, Pod>()
+  for (const pod of pods.filter(wasRejected)) {
+    const owner = controllerOf(pod)
+    if (owner) found.set(owner.uid, pod)
+  }
+  return found
+}
+
+function describeRefusal(pod: Pod): string {
+  const { kind, name } = controllerOf(pod)!
+  const { nodeName } = pod.spec!
+  const { reason, message } = pod.status!
+  const advice =
+    reason === 'SysctlForbidden'
+      ? "Remove the sysctl from the pod's template."
+      : 'Either the scheduler has chosen a node on which the pod does not fit, or the template sets nodeName.'
+  return (
+    `${nodeName} has refused a pod of the ${kind} ${name} (${reason}). ${message}.\n` +
+    `The ${kind} replaces such a pod, and the new one may be refused, too. ${advice}`
+  )
 }
 
 function findFullNodes(pods: readonly Pod[]): string[] {

@@ -64,6 +64,11 @@ export interface KubeletOptions {
    * section "Pods" of `docs/compatibility.md` lists them. Default: false.
    */
   readonly isLegacy?: boolean | undefined
+  /**
+   * Refuses new pods that do not fit on the node. Default: false, because the saved runs of the simulated cluster depend
+   * on the order of all requests.
+   */
+  readonly admitsPods?: boolean | undefined
   /** When to evict pods: "memory.available" → "100Mi". Absent: never. */
   readonly evictionHard?: Thresholds | undefined
   /** When to delete images that no pod uses. Absent: never. */
@@ -134,6 +139,7 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
     engineFiles: options.engineFiles,
     dns: options.dns,
     changeDetection: options.changeDetection ?? 'Watch',
+    admitsPods: options.admitsPods,
     isLegacy: options.isLegacy,
     clock,
     log,

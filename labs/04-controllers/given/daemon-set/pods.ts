@@ -2,8 +2,10 @@
  * The pods of a DaemonSet: each is made for one node. Given. Source: kubernetes `pkg/controller/daemon/util/daemonset_util.go`.
  */
 import { controllerReference } from '#controllers/claims.ts'
-import type { DaemonSet, Node, NodeSelectorTerm, Pod, PodSpec, Stored, Toleration } from '#kit/api/objects.ts'
-import { matchesLabelSelector, matchesLabels } from '#kit/api/selectors.ts'
+import type { DaemonSet, Pod, PodSpec, Stored, Toleration } from '#kit/api/objects.ts'
+
+/** Whether the node is one that the pods ask for, by name, node selector and required node affinity. */
+export { matchesNode } from '#kit/api/node-affinity.ts'
 
 export const REVISION_HASH = 'controller-revision-hash'
 
@@ -59,29 +61,4 @@ export function daemonPod(daemonSet: Stored<DaemonSet>, nodeName: string, revisi
       tolerations: daemonTolerations(daemonSet),
     },
   }
-}
-
-/** Whether the node is one that the pods ask for, by name, node selector and required node affinity. */
-export function matchesNode(spec: PodSpec | undefined, { metadata }: Stored<Node>): boolean {
-  if (spec?.nodeName && spec.nodeName !== metadata.name) return false
-  const terms = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
-  return (
-    matchesLabels(spec?.nodeSelector ?? {}, metadata.labels) && (!terms || terms.some((term) => holds(term, metadata)))
-  )
-}
-
-function holds({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, metadata: Stored<Node>['metadata']) {
-  const requirements = [
-    ...matchExpressions.map((one) => ({ ...one, labels: metadata.labels ?? {} })),
-    ...matchFields.map((one) => ({ ...one, labels: { 'metadata.name': metadata.name } as Record<string, string> })),
-  ]
-  return (
-    requirements.length > 0 &&
-    requirements.every(({ key, operator, values = [], labels }) => {
-      const value = Number(labels[key] ?? Number.NaN)
-      if (operator === 'Gt') return value > Number(values[0])
-      if (operator === 'Lt') return value < Number(values[0])
-      return matchesLabelSelector({ matchExpressions: [{ key, operator, values }] }, labels)
-    })
-  )
 }

@@ -50,7 +50,7 @@ export function withResourcesOfOthers(own: Resources, current: Resources = {}): 
   return { capacity: { ...own.capacity, ...added }, allocatable: { ...own.allocatable, ...added } }
 }
 
-/** The scheduler sends the node no more pods than this. Those that it has already are not affected. */
+/** The node gets no more pods than this. Those that it has already are not affected. */
 export function withMaxPods(node: Node, maxPods = MAX_PODS): Node {
   if (maxPods === MAX_PODS) return node
   const pods = String(maxPods)

@@ -5,6 +5,7 @@ import { runComponent } from '#kit/contracts/component-end.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { askOnce } from '../probes/probe-questions.ts'
+import { admittingRuntime } from './admitting-runtime.ts'
 import { kubeletClient, type ReadNodeInfo } from './kubelet-client.ts'
 import type { Machine } from './machine.ts'
 import { type AskProbe, reportOnPods } from './pod-reports.ts'
@@ -14,17 +15,20 @@ export interface Host extends Omit<Machine, 'runtime'> {
   readonly podCidr: string
   readonly cri: RuntimeService & ImageService
   readonly readNodeInfo?: ReadNodeInfo
+  /** Refuses new pods that do not fit on the node. Default: false, as in the simulated cluster. */
+  readonly admitsPods?: boolean
 }
 
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri, readNodeInfo }: Host,
+  { name, ip, allocatable, podCidr, cri, readNodeInfo, admitsPods }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
   const machine = { name, ip, allocatable, runtime }
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
-  return runComponent(run, { ...context, client }, machine)
+  const admitting = admitsPods && { ...machine, runtime: admittingRuntime(context, machine) }
+  return runComponent(run, { ...context, client }, admitting || machine)
 }
 
 /** Only pods of this node are probed. So the address from a pod's status is checked, and a probe's `host` is left out. */

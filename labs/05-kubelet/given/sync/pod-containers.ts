@@ -24,9 +24,12 @@ export function longRunningContainers(pod: Pod): Container[] {
 export const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000
 
 /** The node needs this pod: it is static, or has a priority for the system. */
-export function isCritical({ metadata, spec }: Pod): boolean {
-  const isStatic = metadata?.annotations?.['kubernetes.io/config.source'] === 'file'
-  return isStatic || (spec?.priority ?? 0) >= SYSTEM_CRITICAL_PRIORITY
+export function isCritical(pod: Pod): boolean {
+  return isStatic(pod) || (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL_PRIORITY
+}
+
+export function isStatic({ metadata }: Pod): boolean {
+  return metadata?.annotations?.['kubernetes.io/config.source'] === 'file'
 }
 
 /** `spec.containers{main}`, or the pod itself. */

@@ -42,13 +42,20 @@ const SAFE_SYSCTLS = [
   'net.ipv4.tcp_wmem',
 ]
 
-/** Returns the reason if the node refuses to start the pod. */
+/** Returns the reason if the node refuses to start the pod, however much room it has. */
 export function rejectionOf({ spec }: Pod): PodEnd | undefined {
   const forbidden = spec?.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.includes(name))
-  if (!forbidden) return undefined
-  const message = `forbidden sysctl: "${forbidden.name}" not allowlisted`
-  const event = { type: 'Warning', message } as const
-  return { reason: 'SysctlForbidden', message: `Pod was rejected: ${message}`, isRejection: true, event }
+  return forbidden && rejection('SysctlForbidden', `forbidden sysctl: "${forbidden.name}" not allowlisted`)
+}
+
+const REJECTED = 'Pod was rejected: '
+
+export function rejection(reason: string, message: string): PodEnd {
+  return { reason, message: `${REJECTED}${message}`, isRejection: true, event: { type: 'Warning', message } }
+}
+
+export function wasRejected({ status }: Pod): boolean {
+  return status?.phase === 'Failed' && (status.message?.startsWith(REJECTED) ?? false)
 }
 
 const DEADLINE_MESSAGE = 'Pod was active on the node longer than the specified deadline'

@@ -30,6 +30,10 @@ import { refreshVolumes } from './volume-refresh.ts'
 /** Syncs a pod that should run, or that has ended by itself. Returns the time after which to do it again, even if nothing happens. */
 export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMemory): Promise<number | undefined> {
   const { uid } = pod.metadata
+  const hasEnd = isTerminalPhase(pod.status?.phase) || memory.end || memory.order
+  const verdict = parts.admission && !hasEnd ? await parts.admission.judge(pod, !memory.isNew) : undefined
+  if (verdict?.kind === 'undecided') return verdict.askAfterMs
+  const misfit = verdict?.kind === 'refused' ? verdict.end : undefined
   const rejection = memory.isNew ? rejectionOf(pod) : undefined
   const before = memory.isNew ? nothingRunning : await readPod(parts, pod)
   memory.isNew = false
@@ -38,8 +42,9 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
     await releasePod(parts, uid)
     return undefined
   }
-  const { end = memory.order?.end ?? rejection, askAfterMs } = memory.end
-    ? { end: memory.end }
+  const knownEnd = memory.end ?? misfit
+  const { end = memory.order?.end ?? rejection, askAfterMs } = knownEnd
+    ? { end: knownEnd }
     : await endOf(parts, pod, memory)
   if (end) {
     await endPod(parts, pod, memory, before, end)

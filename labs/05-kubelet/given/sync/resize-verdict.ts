@@ -3,7 +3,7 @@
  *
  * Source: kubernetes `pkg/kubelet/kubelet.go` (canResizePod); KEP-1287.
  */
-import type { Pod, ResourceRequirements } from '#kit/api/objects.ts'
+import type { Container, Pod, ResourceRequirements } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { isTerminalPhase } from '#kubelet/status/phase.ts'
 import { longRunningContainers } from './pod-containers.ts'
@@ -26,12 +26,14 @@ export function judgeResize(pod: Pod, onNode: readonly Pod[], allocatable: Alloc
   return fits([...wanted, ...others.flatMap(allocated)], allocatable) ? 'Fits' : 'Deferred'
 }
 
-/** The resources of a pod's containers. While a resize waits, they are not yet the desired ones. */
+/** The resources that a container has. While a resize waits, they are not yet the desired ones. */
+export function allocatedResources({ status }: Pod, { name, resources }: Container): ResourceRequirements | undefined {
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+  return statuses.find((one) => one.name === name)?.resources ?? resources
+}
+
 function allocated(pod: Pod): (ResourceRequirements | undefined)[] {
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
-  return longRunningContainers(pod).map(
-    ({ name, resources }) => statuses.find((one) => one.name === name)?.resources ?? resources,
-  )
+  return longRunningContainers(pod).map((container) => allocatedResources(pod, container))
 }
 
 function fits(all: readonly (ResourceRequirements | undefined)[], allocatable: Allocatable): boolean {

@@ -9,6 +9,7 @@ import type { Log } from '#kit/contracts/log.ts'
 import { Backoff } from '#kubelet/backoff.ts'
 import type { Machine } from '#kubelet/node-status.ts'
 import type { WaitingReason } from '#kubelet/status/container-statuses.ts'
+import { PodAdmission } from '../admission/pod-admission.ts'
 import { createImagePuller } from '../containers/images.ts'
 import type { AllAddresses } from '../node/dual-stack.ts'
 import type { Host } from '../node/host.ts'
@@ -43,6 +44,8 @@ interface Surroundings {
   readonly dns?: ClusterDns | undefined
   readonly changeDetection: ChangeDetection
   /** See `KubeletOptions`. */
+  readonly admitsPods?: boolean | undefined
+  /** See `KubeletOptions`. */
   readonly isLegacy?: boolean | undefined
   readonly clock: Clock
   readonly log: Log
@@ -56,12 +59,17 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
   const statuses = createStatusWriter({ client: withStaticPods(client), clock, log })
   const tokens = createPodTokens({ client, clock, log, waitsForRenewal: changeDetection === 'Get' })
   const podData = createPodData({ client, clock, log, changeDetection, ensureFolder: given.host.ensureFolder })
-  const { allocatable } = nodeResources(machine)
+  const { allocatable = {} } = nodeResources(machine)
   const forPods = allocatableOf(machine)
   const node = { hostIp: machine.ip, nodeName: machine.name }
+  const admission = given.admitsPods
+    ? new PodAdmission({ client, clock, log, nodeName: machine.name, allocatable, cachedPods: statuses.pods })
+    : undefined
+  const admittedPods = () => statuses.pods().filter((pod) => admission?.isAdmitted(pod) ?? true)
   return {
     ...given,
     ...node,
+    admission,
     statuses,
     tokens,
     podData,
@@ -88,7 +96,7 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
       serviceAccountToken: (pod, projection) => tokens.tokenFor(pod, projection),
     }),
     /** Whether this node has room for a pod as it should be now. */
-    judgeResize: (pod: Pod) => judgeResize(pod, statuses.pods(), forPods),
+    judgeResize: (pod: Pod) => judgeResize(pod, admittedPods(), forPods),
   }
 }
 
