@@ -8,7 +8,7 @@
  * unless you add --delete-data.
  *
  * `restore [COPY]`: gives a stopped cluster the objects that it had before your code of lab 1 or 2 ran. Without a name,
- * it takes the newest copy. The present data is set aside.
+ * it takes the newest copy. The present data is set aside. If you have a small cluster, too, it needs --name.
  *
  * `clean NAME`: removes a Docker volume or network that was left behind when you deleted a cluster's folder. "npm run
  * doctor" lists them.
@@ -33,7 +33,7 @@
  *
  * `start NODE`: switches the node on again. Its pods restart as their restartPolicy says, unless they were evicted.
  *
- * `load`: under --watch, loads your code of lab 1 or 2 although it fails its tests.
+ * `load`: under --watch, loads your code of lab 1 or 2 although it fails its tests. It returns when that code runs.
  *
  * `open SERVICE[:PORT] [-n NAMESPACE] [--port PORT]`: shows a Service in your browser, through the rules of a node's
  * proxy. --port is the port on this machine; the default is a free one.
@@ -116,7 +116,7 @@ function readFlags(args: string[]) {
   const name = values.name ?? usualCluster()
   if (deleteData && name !== (values.name ?? 'default'))
     throw new UsageError(`Say whose data to delete: --name ${name} or --name default.`)
-  const flags = { namespace: 'default', ...values, name, deleteData }
+  const flags = { namespace: 'default', ...values, name, isNamed: values.name !== undefined, deleteData }
   return { flags, given: Object.keys(values), positionals }
 }
 

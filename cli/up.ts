@@ -89,12 +89,12 @@ async function up(flags: UpFlags): Promise<number> {
 }
 
 async function bootHere(flags: UpFlags): Promise<number> {
-  const startedMs = Date.now()
   // With --detach, another process needs them.
   const { createCluster } = await import('#cluster/boot/boot.ts')
   const { bootWithProgress } = await import('./up/progress.ts')
-  const onStarted = flags.mine ? (await import('./own-code/show-own-code.ts')).showOwnCode(flags) : undefined
-  const cluster = createCluster({ ...flags, apiServerPort: flags.port, onStarted })
+  const ownCode = flags.mine ? await (await import('./own-code/show-own-code.ts')).showOwnCode(flags) : {}
+  const startedMs = Date.now()
+  const cluster = createCluster({ ...flags, apiServerPort: flags.port, ...ownCode })
   const interruption = stopOnSignal(cluster)
   const starter = starterOf(interruption)
   let failure: string | undefined

@@ -7,7 +7,6 @@ import { noSuchComponent, runningState } from '#cluster/processes/running-state.
 import { readPart } from '#cluster/readiness/boot-journal.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
-import { readCodeStatus } from '../own-code/code-status.ts'
 
 const FOLLOWED_LINES = 100
 const FOLLOW_EVERY_MS = 200
@@ -67,12 +66,10 @@ export async function load({ name }: { name: string }): Promise<void> {
   const directory = clusterDirectory(name)
   const state = await runningState(directory)
   if (!state?.watch) throw new UsageError(`The cluster "${name}" is not running with --watch, so nothing was loaded.`)
-  const isCurrent = readCodeStatus(directory, state).every(({ newerFiles }) => newerFiles.length === 0)
-  if (!(await askToLoad(state.controlSocket))) {
-    throw new Error('The process that manages the cluster does not answer. A new start also loads your newest code.')
-  }
-  if (isCurrent) console.log('The components that run have your newest code already.')
-  else console.log('Your code is being loaded without its tests. The terminal of npm start shows the result.')
+  const answer = await askToLoad(state.controlSocket)
+  if (!answer) throw new UsageError('The process that manages the cluster has not answered. Its terminal may say why.')
+  console.log(answer.message)
+  if (answer.hasFailed) process.exitCode = 1
 }
 
 /** They bring the bundler, which other subcommands do not need. */

@@ -1,17 +1,20 @@
 /** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1 or 2 ran. */
-import { clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
-import { dateOfCopy, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
-import { readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
+import { forgetAccepted } from '#cluster/data/accepted-code.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { dateOfCopy, isSetAside, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
+import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { volumeOf } from '#cluster/host/host-volume.ts'
 import { runChoreOnData } from '#cluster/host/volume-data.ts'
 import { orphanedComponents, runningState } from '#cluster/processes/running-state.ts'
+import { hasSmallData, SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 
 /** @param wanted the name of a copy, or empty for the newest one */
-export async function restore({ name }: { name: string }, wanted: string): Promise<void> {
+export async function restore({ name, isNamed }: { name: string; isNamed: boolean }, wanted: string): Promise<void> {
   const directory = clusterDirectory(name)
-  const command = (words: string) => `npm run cluster -- ${words}${nameFlag(name)}`
+  if (!isNamed && name !== SMALL_CLUSTER) refuseIfSmallIsPossible(wanted)
+  const command = (words: string) => commandFor(name, words)
   if ((await runningState(directory)) || (await orphanedComponents(directory)).length > 0) {
     throw new UsageError(`The cluster "${name}" is running. Stop it first: ${command('down')}`)
   }
@@ -22,7 +25,10 @@ export async function restore({ name }: { name: string }, wanted: string): Promi
     : restoreEtcdData(directory.data, wanted || undefined)
   const others = copies
     .filter((copy) => copy !== restored && copy !== setAside)
-    .map((copy) => `    ${dateOfCopy(copy)}: ${command(`restore ${copy}`)}`)
+    .map(
+      (copy) =>
+        `    ${dateOfCopy(copy)}${isSetAside(copy) ? ' (set aside, may be damaged)' : ''}: ${command(`restore ${copy}`)}`,
+    )
 
   if (copies.length === 0) {
     throw new UsageError(
@@ -32,10 +38,25 @@ export async function restore({ name }: { name: string }, wanted: string): Promi
   }
   if (!restored)
     throw new UsageError([`There is no copy "${wanted}", so nothing has changed. Choose one:`, ...others].join('\n'))
-  if (wayBack) recordWayBack(directory, { ...wayBack, isLatestRun: false })
+  // Data that was set aside has been written by the learner's code, so the next start must not copy it as clean.
+  if (wayBack) recordWayBack(directory, { ...wayBack, isLatestRun: isSetAside(restored) })
+  forgetAccepted(directory)
   console.log(`The cluster "${name}" has its objects of ${dateOfCopy(restored)} again. You can start it now.`)
+  if (isSetAside(restored)) console.log('This data was set aside after your code had run on it, so it may be damaged.')
   console.log('The files in its volumes have not changed.')
   if (setAside)
     console.log(`The data that it had until now is set aside. To undo this: ${command(`restore ${setAside}`)}`)
   if (others.length > 0) console.log(['If this copy is damaged, too, choose another one:', ...others].join('\n'))
+}
+
+/** Without `--name`, `down` stops the small cluster if only that one runs. The next command then means it, too. */
+function refuseIfSmallIsPossible(wanted: string): void {
+  if (!hasSmallData(clusterDirectory(SMALL_CLUSTER))) return
+  const words = `restore ${wanted}`.trim()
+  throw new UsageError(
+    [
+      'Say which cluster to restore, because you have a small one, too. Nothing has changed.',
+      ...[SMALL_CLUSTER, 'default'].map((name) => `    ${commandFor(name, words)}`),
+    ].join('\n'),
+  )
 }

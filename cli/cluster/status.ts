@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
+import { heldBackLabs } from '#cluster/data/accepted-code.ts'
 import {
   type ClusterDirectory,
   clusterDirectories,
@@ -21,7 +22,7 @@ import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { describeCodeStatus, readCodeStatus } from '../own-code/code-status.ts'
+import { describeCodeStatus, heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { paintFault } from '../up/messages.ts'
 import { setVariable } from '../user-shell.mjs'
 
@@ -34,13 +35,24 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const nodes = state && (await nodesOf(directory))
   const podCheck = state?.runtime === 'docker' ? lastStartOf(directory)?.podCheck : undefined
   const ownCode = state?.mine ? readCodeStatus(directory, state) : undefined
-  const summary = { name, running: state !== undefined, ...state, nodes, ownCode, podCheck, ...(!state && { orphans }) }
+  const heldBack = state?.watch && heldBackLabs(state)
+  const summary = {
+    name,
+    running: state !== undefined,
+    ...state,
+    nodes,
+    ownCode,
+    heldBack,
+    podCheck,
+    ...(!state && { orphans }),
+  }
   if (json) console.log(JSON.stringify(summary, null, 2))
   else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes, state)}${etcdctlNote(directory)}`)
   else if (orphans.length > 0) console.log(orphanTable(name, orphans))
   else console.log(await notRunning(directory))
   if (!state) process.exitCode = 1
   const codeNotes = state && !json ? ownCode?.flatMap((each) => describeCodeStatus(each, name, state)) : undefined
+  codeNotes?.unshift(...heldBackNotes(name, state))
   if (codeNotes?.length) console.log(`\n${paint.open(codeNotes.join('\n'))}`)
   if (json || orphans.length > 0 || !lastStartOf(directory)) return
   if (podCheck?.result === 'failed') console.log(`\nThe start has found a problem:\n${paintFault(podCheck.message)}`)
@@ -118,7 +130,11 @@ function statusTable(name: string, state: ClusterState): string {
     return [component, pid === undefined ? paint.open(whyNone) : String(pid), String(restarts)]
   })
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
-  const source = state.mine ? `labs ${state.mine} from labs/, the others from solutions/` : 'all labs from solutions/'
+  const heldBack = heldBackLabs(state)
+  const except = heldBack.length > 0 ? ` (except ${heldBack.join(' and ')})` : ''
+  const source = state.mine
+    ? `labs ${state.mine}${except} from labs/, the others from solutions/`
+    : 'all labs from solutions/'
   const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
   const place = state.container ? `, in the container ${state.container}` : ''
   const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}${place}`

@@ -5,13 +5,12 @@
  * Guarantee: the programs on disk are bundled only from texts that were given to `load`. So code that is held back does
  * not reach a component after a crash, a restart, or a save in another lab.
  */
-import { statSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { StartedComponents } from '#cluster/boot/boot-options.ts'
 import {
   bundlePrograms,
   type CodeOptions,
   codeOfProgram,
+  filesInPrograms,
   programsInUse,
   runningFunctions,
 } from '#cluster/components/bundle-programs.ts'
@@ -22,6 +21,8 @@ import { paint } from '#course/terminal/stdout-paint.ts'
 import { listed } from '#kit/counted.ts'
 import { checkSyntax } from '#loading/bundle.mjs'
 import { type OwnTexts, outdatedFiles } from '#loading/own-texts.ts'
+import { emptyParts } from './own-functions.ts'
+import { restartComponent, untilApiAnswers } from './restart.ts'
 
 export interface Save {
   /** All files of the lab. */
@@ -31,18 +32,28 @@ export interface Save {
   readonly savedMs: number
 }
 
-const FIRST_LINE_TIMEOUT_MS = 30_000
-const POLL_MS = 20
+export interface LoadResult {
+  /** For the learner. */
+  readonly message: string
+  /** The code could not be loaded, or a component does not work with it. */
+  readonly hasFailed: boolean
+}
+
+const START_TIMEOUT_MS = 30_000
+/** If a start takes longer, the output of the new code may tell why. */
+const HOLD_OUTPUT_MS = 5_000
+/** After a restart of these, no request is answered for a moment. */
+const PROGRAMS_BEHIND_API: readonly Program[] = ['etcd', 'kube-apiserver']
 
 export class CodeLoader {
   readonly #directory: ClusterDirectory
   readonly #options: CodeOptions
   readonly #started: StartedComponents
   #texts: OwnTexts
-  /** A program can contain several labs, so one load follows the other. */
-  #lastLoad: Promise<unknown> = Promise.resolve()
-  /** While this is true, the output of the new code must wait, so that it follows the line about the load. */
-  isRestarting = false
+  /** A program can contain several labs, so one bundling follows the other. */
+  #lastBundling: Promise<unknown> = Promise.resolve()
+  /** The restarts that are under way. */
+  readonly #restarts = new Set<{ beganMs: number }>()
 
   constructor(directory: ClusterDirectory, options: CodeOptions, started: StartedComponents) {
     this.#directory = directory
@@ -51,75 +62,93 @@ export class CodeLoader {
     this.#texts = started.texts
   }
 
-  /** The code of all labs, once the loads that are under way have ended. */
+  /** While this is true, the output of the new code must wait, so that it follows the line about the load. */
+  get holdsOutput(): boolean {
+    return [...this.#restarts].some(({ beganMs }) => performance.now() - beganMs < HOLD_OUTPUT_MS)
+  }
+
+  /** The code of all labs, once the bundling that is under way has ended. */
   async loadedTexts(): Promise<OwnTexts> {
-    await this.#lastLoad
+    await this.#lastBundling
     return this.#texts
   }
 
-  /** Throws if a changed file that some program contains has a syntax error. */
+  /** Those of the changed files that some program contains. */
+  filesInUse({ changed }: Save): string[] {
+    return filesInPrograms(this.#directory, this.#options).filter((file) => changed.includes(file))
+  }
+
+  /** Throws if one of `filesInUse` has a syntax error. */
   checkSyntax(save: Save): Promise<void> {
-    const texts = this.#textsAfter(save)
-    const files = programsInUse(this.#options).flatMap((program) => this.#outdatedFiles(program, texts))
-    return checkSyntax([...new Set(files)], texts)
+    return checkSyntax(this.filesInUse(save), save.texts)
   }
 
-  /** Resolves with a message for the learner. Rejects, and changes nothing, if the code cannot be bundled. */
-  load(save: Save): Promise<string> {
-    const loading = this.#lastLoad.then(() => this.#loadNow(save))
-    this.#lastLoad = loading.catch(() => {})
-    return loading
-  }
-
-  async #loadNow(save: Save): Promise<string> {
-    const texts = this.#textsAfter(save)
-    const programs = programsInUse(this.#options).filter((program) => this.#outdatedFiles(program, texts).length > 0)
-    if (programs.length > 0) await bundlePrograms(this.#directory, this.#options, { programs, texts })
-    this.#texts = texts
-    if (programs.length === 0) return 'No component of this cluster contains this code.'
+  /**
+   * Resolves when the new code runs, or fails to. Rejects, and changes nothing, if the code cannot be bundled.
+   *
+   * @param signal ends the wait for the components, but does not undo the load
+   */
+  async load(save: Save, signal: AbortSignal): Promise<LoadResult> {
+    const bundling = this.#lastBundling.then(() => this.#bundle(save))
+    this.#lastBundling = bundling.catch(() => {})
+    const programs = await bundling
+    if (programs.length === 0) return { message: 'No component of this cluster contains this code.', hasFailed: false }
 
     const names = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
-    const stopped = names.filter((name) => this.#stateOf(name)?.stopped)
+    const stopped = names.filter((name) => this.#isStopped(name))
     const restarted = names.filter((name) => !stopped.includes(name))
-    this.isRestarting = true
-    const results = await Promise.all(restarted.map((name) => this.#restart(name)))
-    this.isRestarting = false
+    const functions = runningFunctions(this.#directory, this.#options)
+    const problem = await this.#restart(restarted, programs, signal)
 
     const seconds = ((performance.now() - save.savedMs) / 1000).toFixed(1)
-    const { notes, isAllIdle } = idleParts(save.changed, runningFunctions(this.#directory, this.#options))
+    const { notes, isAllIdle } = idleParts(save.changed, functions, save.texts)
     const has = restarted.length === 1 ? 'has' : 'have'
     const runs = restarted.length === 1 ? 'runs' : 'run'
     const outcome = isAllIdle ? `${has} restarted` : `${runs} your new code`
     const sentences = stopped.map((name) => `${name} stays stopped, and gets this code when you start it.`)
-    if (results.includes(false)) sentences.unshift(`${listed(restarted)} ${has} not restarted yet.`)
+    if (problem) sentences.unshift(`It is loaded, but ${problem}.`)
     else if (restarted.length > 0) sentences.unshift(`${listed(restarted)} ${outcome} (${seconds} s).`)
     if (isAllIdle && notes.length === 0) notes.push('You have written no function there yet, so our code stands in.')
-    return [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
+    const empty = save.changed.flatMap((file) => emptyParts(file, save.texts.get(file) ?? ''))
+    notes.push(...empty.map((symbol) => `Your ${symbol} is empty, so it does nothing and returns undefined.`))
+    const message = [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
+    return { message, hasFailed: problem !== undefined }
   }
 
-  /** Resolves with true when the new process has written its first line. */
-  async #restart(name: string): Promise<boolean> {
-    const before = this.#stateOf(name)?.code
-    this.#started.supervisor.reloadComponent(name)
-    const deadlineMs = performance.now() + FIRST_LINE_TIMEOUT_MS
-    while (performance.now() < deadlineMs && !this.#stateOf(name)?.stopped) {
-      const code = this.#stateOf(name)?.code
-      const size = statSync(this.#directory.logFile(name), { throwIfNoEntry: false })?.size ?? 0
-      if (code && code !== before && size > code.logOffset) return true
-      await sleep(POLL_MS)
+  /** Returns the programs that have changed. */
+  async #bundle(save: Save): Promise<Program[]> {
+    const texts = new Map([...[...this.#texts].filter(([path]) => !save.changed.includes(path)), ...save.texts])
+    const isOutdated = (program: Program) =>
+      outdatedFiles(codeOfProgram(this.#directory, program, this.#options), texts).length > 0
+    const programs = programsInUse(this.#options).filter(isOutdated)
+    if (programs.length > 0) await bundlePrograms(this.#directory, this.#options, { programs, texts })
+    this.#texts = texts
+    return programs
+  }
+
+  /** Resolves with what is wrong, if anything. */
+  async #restart(names: readonly string[], programs: readonly Program[], signal: AbortSignal) {
+    const restart = { beganMs: performance.now() }
+    this.#restarts.add(restart)
+    const timeout = new AbortController()
+    const timer = setTimeout(() => timeout.abort(), START_TIMEOUT_MS).unref()
+    const waiting = AbortSignal.any([signal, timeout.signal])
+    try {
+      const { supervisor } = this.#started
+      const problems = await Promise.all(
+        names.map((name) => restartComponent(this.#directory, supervisor, name, waiting)),
+      )
+      const problem = problems.find((each) => each !== undefined)
+      const affectsApi = names.length > 0 && programs.some((program) => PROGRAMS_BEHIND_API.includes(program))
+      if (problem || !affectsApi || this.#isStopped('kube-apiserver')) return problem
+      return await untilApiAnswers(this.#directory, waiting)
+    } finally {
+      clearTimeout(timer)
+      this.#restarts.delete(restart)
     }
-    return false
   }
 
-  #textsAfter({ texts, changed }: Save): OwnTexts {
-    return new Map([...[...this.#texts].filter(([path]) => !changed.includes(path)), ...texts])
-  }
-
-  #outdatedFiles(program: Program, texts: OwnTexts): string[] {
-    return outdatedFiles(codeOfProgram(this.#directory, program, this.#options), texts)
-  }
-
-  #stateOf(component: string) {
-    return this.#started.supervisor.state().components[component]
+  #isStopped(component: string): boolean {
+    return this.#started.supervisor.state().components[component]?.stopped ?? false
   }
 }

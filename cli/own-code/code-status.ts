@@ -1,8 +1,9 @@
 /** What `status` and `explain` say about the learner's code in a running cluster. */
+import { describeHeldBack, heldBackLabs } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { listed } from '#kit/counted.ts'
-import { outdatedFiles, readOwnTexts } from '#loading/own-texts.ts'
+import { outdatedFiles, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import { createLogReader } from './log-reader.ts'
 
 export interface CodeStatus {
@@ -14,20 +15,29 @@ export interface CodeStatus {
 }
 
 /** For each component that contains files of the learner's. */
-export function readCodeStatus(directory: ClusterDirectory, { mine, components }: ClusterState): CodeStatus[] {
-  const texts = readOwnTexts(mine)
-  return Object.entries(components).flatMap(([component, { code, stopped }]) => {
+export function readCodeStatus(directory: ClusterDirectory, state: ClusterState): CodeStatus[] {
+  const texts = readOwnTexts(state.mine)
+  const heldBack = heldBackLabs(state).map(ownFolder)
+  return Object.entries(state.components).flatMap(([component, { code, stopped }]) => {
     if (!code || stopped) return []
     let lastProblem: string | undefined
     let isBlocked = false
-    for (const { kind, text } of createLogReader(directory.logFile(component), component, code.logOffset)()) {
-      if (kind === 'called' || kind === 'printed') continue
+    for (const entry of createLogReader(directory.logFile(component), component, code)()) {
+      if (!('key' in entry)) continue
+      const { kind, text } = entry
       if (kind !== 'exited') lastProblem = text
       else if (isBlocked) lastProblem = `${lastProblem}\n    Since then, ${text}`
       isBlocked = kind === 'blocked'
     }
-    return { component, lastProblem, newerFiles: outdatedFiles(code, texts) }
+    const newerFiles = outdatedFiles(code, texts).filter((file) => !heldBack.some((folder) => file.startsWith(folder)))
+    return { component, lastProblem, newerFiles }
   })
+}
+
+export function heldBackNotes(cluster: string, state: ClusterState | undefined): string[] {
+  return heldBackLabs(state)
+    .map((lab) => describeHeldBack(lab, cluster))
+    .map(({ title, text }) => `${title}.\n    ${text}`)
 }
 
 export function describeCodeStatus(status: CodeStatus, cluster: string, { watch }: ClusterState): string[] {

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, rmSync, statSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
@@ -7,10 +7,23 @@ import { clusterDirectory, createDirectories } from '#cluster/data/cluster-direc
 import type { ComponentState } from '#cluster/data/cluster-state.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { createLog, logIfBug } from '#kit/contracts/log.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { hashOf } from '#loading/own-texts.ts'
 import { followOwnCode } from './follow-logs.ts'
+import { createScreen } from './screen.ts'
 
-const OWN = 'labs/03-scheduler/src/queue.ts:12'
+const QUEUE = 'labs/03-scheduler/src/queue.ts'
+const CLAIMS = 'labs/04-controllers/src/claims.ts'
+const OWN = placeOf(QUEUE, 'export function backoffMs')
 const GIVEN = 'labs/03-scheduler/given/schedule-one.ts:50'
+
+function textOf(file: string): string {
+  return readFileSync(join(repositoryRoot, file), 'utf8')
+}
+
+function placeOf(file: string, code: string): string {
+  return `${file}:${textOf(file).split(code)[0]!.split('\n').length}`
+}
 
 function thrownAt(error: Error, ...places: string[]): Error {
   const frames = places.map((place) => `    at work (/home/ada/kit/${place}:7)`)
@@ -53,16 +66,18 @@ function createTerminal(isWatching: boolean) {
     directory,
     () => components,
     isWatching,
-    (message) => shown.push(message),
+    createScreen((message) => shown.push(message)),
     () => clock.nowMs,
   )
   return {
     clock,
     logOf: (name: string) => createLog(name, (line) => append(name, line)),
     report: (name: string, text: string) => append(name, `2030-01-01T00:00:00Z trace ${text}`),
-    load(name: string, hash: string) {
+    /** @param changed the file that has this hash. The others are as on the disk */
+    load(name: string, hash: string, changed = 'labs/03-scheduler/src/cache.ts') {
       const logOffset = statSync(directory.logFile(name), { throwIfNoEntry: false })?.size ?? 0
-      components[name] = { restarts: 0, code: { files: { 'queue.ts': hash }, functions: [], logOffset } }
+      const files = { [QUEUE]: hashOf(textOf(QUEUE)), [CLAIMS]: hashOf(textOf(CLAIMS)), [changed]: hash }
+      components[name] = { restarts: 0, code: { files, functions: [`${QUEUE}:backoffMs`], logOffset } }
     },
     news(): string {
       look()
@@ -110,4 +125,65 @@ it('limits the rate of output, says so, and goes on later', () => {
   clock.nowMs += 3_000
   report('kube-scheduler', 'printed later')
   expect(news()).toBe('kube-scheduler | later')
+})
+
+it("calls neither a given function nor a line of an earlier version 'your code'", () => {
+  const { load, logOf, news } = createTerminal(false)
+  const given = placeOf(CLAIMS, 'claims.adopt.map')
+  load('kube-scheduler', 'earlier', QUEUE)
+  logOf('kube-scheduler').error('a', thrownAt(new TypeError('x'), given))
+  expect(news()).toContain(`The given code has failed at ${given}`)
+  logOf('kube-scheduler').error('b', thrownAt(new TypeError('x'), OWN))
+  expect(news()).toContain(`An error was thrown at ${OWN}, in an earlier version`)
+})
+
+it("shows a refusal in the refuser's words, once for all nodes", () => {
+  const { load, report, news } = createTerminal(false)
+  for (const name of ['kube-proxy-node-1', 'kube-proxy-node-2']) {
+    load(name, 'a')
+    report(name, 'refused-by-kernel Need TCP')
+  }
+  expect(news()).toMatch(/^The kernel has refused rules of kube-proxy-node-1.*\n {4}Need TCP\n.*$/)
+})
+
+it('names few first calls, and after a save only those in the saved file', () => {
+  const { load, report, news } = createTerminal(true)
+  const call = () => {
+    for (const method of ['add', 'pop', 'retryLater', 'moveAll']) {
+      report('kube-scheduler', `called ${QUEUE}:SchedulingQueue.${method}`)
+    }
+    report('kube-scheduler', `called ${CLAIMS}:claim`)
+    return news()
+  }
+  load('kube-scheduler', 'a', CLAIMS)
+  expect(call()).toMatch(/your SchedulingQueue.add, SchedulingQueue.pop and 3 more of your functions\.$/)
+  load('kube-scheduler', 'b', CLAIMS)
+  expect(call()).toBe('kube-scheduler has called your claim.')
+})
+
+it('prints a long message whole, and then only counts it, less and less often', () => {
+  const { load, report, news, clock } = createTerminal(true)
+  const print = () => {
+    report('kube-scheduler', 'printed {')
+    for (let line = 1; line <= 50; line++) report('kube-scheduler', `continued ${line}`)
+    return news()
+  }
+  load('kube-scheduler', 'a')
+  expect(print().split('\n')).toHaveLength(51)
+  const later: string[] = []
+  for (; clock.nowMs < 30_000; clock.nowMs += 1_000) later.push(print())
+  expect(later.filter(Boolean)).toEqual(
+    ['1 more time', '3 more times', '6 more times', '12 more times'].map((times) => `kube-scheduler | { … (${times})`),
+  )
+})
+
+it('repeats an error that changing output has pushed off the screen', () => {
+  const { load, logOf, report, news } = createTerminal(true)
+  load('kube-scheduler', 'a')
+  logOf('kube-scheduler').warn('will retry', thrownAt(new TypeError('x'), OWN))
+  const error = news()
+  report('kube-scheduler', 'printed one line')
+  expect(news()).toBe('kube-scheduler | one line')
+  for (let line = 1; line <= 20; line++) report('kube-scheduler', `printed ${line}`)
+  expect(news().split('| 20\n')[1]).toBe(`Repeated from above:\n${error}`)
 })

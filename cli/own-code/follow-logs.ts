@@ -1,6 +1,6 @@
 /**
- * Shows in the terminal of `npm start` what the learner's code does. With any `--mine`, these are its errors and hangs.
- * With `--watch`, they are also its output and the first call of each function.
+ * Shows in the terminal of `npm start` what the learner's code does. With any `--mine`, these are its errors and hangs,
+ * and the results that are refused. With `--watch`, they are also its output and the first calls of saved functions.
  *
  * Except for output, each thing is said once after a load, even if the processes of all nodes report it.
  */
@@ -10,31 +10,35 @@ import { isPart } from '#course/runner/reports/running-parts.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { listed } from '#kit/counted.ts'
 import { isSameCode } from '#loading/own-texts.ts'
+import { createOutputFolder, type OutputFolder } from './fold-output.ts'
 import { createLogReader, type LogEntry, type Problem } from './log-reader.ts'
+import type { Screen } from './screen.ts'
 
 /** One component since its last load. */
 interface Followed {
+  readonly component: string
   readonly code: LoadedCode
+  /** The files that this load has changed. At the start, these are all. */
+  readonly newFiles: readonly string[]
+  readonly logCommand: string
   readonly read: () => Iterable<LogEntry>
+  readonly folder: OutputFolder
   readonly told: Set<string>
   /** The first calls that have not been shown yet. */
   calls: string[]
   callsShownMs: number
-  /** Of the present period. */
-  printedLines: number
-  periodBeganMs: number
 }
 
-/** In each period, a component gets one line about calls, and a limited number of lines for its output. */
-const PERIOD_MS = 3_000
-const LINES_PER_PERIOD = 30
+/** A component gets at most one line about calls in this time, unless it prints or fails. */
+const CALLS_EVERY_MS = 3_000
+const MAX_NAMED_CALLS = 3
 
 /** Returns a function that shows what is new in the logs. */
 export function followOwnCode(
   directory: ClusterDirectory,
   components: () => ClusterState['components'],
   isWatching: boolean,
-  show: (message: string) => void,
+  screen: Screen,
   nowMs: () => number = () => performance.now(),
 ): () => void {
   const all = new Map<string, Followed>()
@@ -42,14 +46,17 @@ export function followOwnCode(
   function follow(component: string, code: LoadedCode): Followed {
     const known = all.get(component)
     if (known?.code === code) return known
+    const logCommand = `npm run cluster -- logs ${component}${nameFlag(directory.name)}`
     const followed: Followed = {
+      component,
       code,
-      read: createLogReader(directory.logFile(component), component, code.logOffset),
+      newFiles: Object.keys(code.files).filter((file) => code.files[file] !== known?.code.files[file]),
+      logCommand,
+      read: createLogReader(directory.logFile(component), component, code),
+      folder: createOutputFolder(logCommand, nowMs),
       told: new Set(),
       calls: [],
       callsShownMs: Number.NEGATIVE_INFINITY,
-      printedLines: 0,
-      periodBeganMs: nowMs(),
     }
     all.set(component, followed)
     return followed
@@ -62,59 +69,58 @@ export function followOwnCode(
     return !isTold
   }
 
-  function problemLines(problem: Problem, followed: Followed, logCommand: string): string[] {
-    const { kind, key, text } = problem
-    if (!isNew(followed, `${kind} ${key}`)) return []
-    switch (kind) {
-      case 'error':
-        return [
-          text.replace(/^.*/, (title) => paint.bad(title)),
-          `This is shown once after each load. The log has the rest: ${logCommand}`,
-        ]
-      case 'exited':
-        return followed.code.functions.some(isPart) ? [paint.open(`${text} Its log: ${logCommand}`)] : []
-      case 'blocked':
-        followed.told.delete(`unblocked ${key}`)
-        return [paint.bad(text)]
-      case 'unblocked':
-        // The same loop may block again.
-        followed.told.delete(`blocked ${key}`)
-        return [text]
-    }
+  function showProblem({ kind, key, text }: Problem, { code, told, logCommand }: Followed): void {
+    if (kind === 'error') {
+      const more = paint.quiet(`This is shown once after each load. The log has the rest: ${logCommand}`)
+      screen.pin(key, `${text.replace(/^.*/, (title) => paint.bad(title))}\n${more}`)
+    } else if (kind === 'blocked') {
+      told.delete(`unblocked ${key}`)
+      screen.pin(key, paint.bad(text))
+    } else if (kind === 'unblocked') {
+      // The same loop may block again.
+      told.delete(`blocked ${key}`)
+      screen.unpin(key)
+      screen.say(text)
+    } else if (code.functions.some(isPart)) screen.say(paint.open(`${text} Its log: ${logCommand}`))
   }
 
-  function showNews(component: string, followed: Followed): void {
-    const logCommand = `npm run cluster -- logs ${component}${nameFlag(directory.name)}`
-    const lines: string[] = []
-    if (nowMs() - followed.periodBeganMs >= PERIOD_MS) {
-      followed.printedLines = 0
-      followed.periodBeganMs = nowMs()
-    }
+  function showCalls(followed: Followed): void {
+    const { component, calls } = followed
+    if (calls.length === 0) return
+    const more = calls.length - (MAX_NAMED_CALLS - 1)
+    const names = more > 1 ? [...calls.slice(0, -more), `${more} more of your functions`] : calls
+    screen.say(`${component} has called your ${listed(names)}.`)
+    followed.calls = []
+    followed.callsShownMs = nowMs()
+  }
+
+  function showNews(followed: Followed): void {
+    const { component, folder, newFiles } = followed
+    const problems: Problem[] = []
+    const messages: string[][] = []
     for (const entry of followed.read()) {
       const { kind, text } = entry
-      if ('key' in entry) lines.push(...problemLines(entry, followed, logCommand))
+      if ('key' in entry && isNew(followed, `${kind} ${entry.key}`)) problems.push(entry)
       if (!isWatching) continue
-      if (kind === 'called' && isPart(text) && isNew(followed, text)) followed.calls.push(text.split(':')[1]!)
-      if (kind !== 'printed') continue
-      followed.printedLines++
-      if (followed.printedLines <= LINES_PER_PERIOD) lines.push(`${paint.quiet(`${component} |`)} ${text}`)
-      if (followed.printedLines === LINES_PER_PERIOD + 1) {
-        lines.push(paint.quiet(`${component} | … lines are left out, because they come too fast: ${logCommand}`))
+      if (kind === 'continued' && messages.length > 0) messages.at(-1)!.push(text)
+      else if (kind === 'printed' || kind === 'continued') messages.push([text])
+      else if (kind === 'called') {
+        const [file, symbol] = text.split(':')
+        if (newFiles.includes(file!) && isPart(text) && isNew(followed, text)) followed.calls.push(symbol!)
       }
     }
-    // A call is named before its output or its error.
-    if (followed.calls.length > 0 && (lines.length > 0 || nowMs() - followed.callsShownMs >= PERIOD_MS)) {
-      lines.unshift(`${component} has called your ${listed(followed.calls)}.`)
-      followed.calls = []
-      followed.callsShownMs = nowMs()
-    }
-    if (lines.length > 0) show(lines.join('\n'))
+    const lines = [...messages.flatMap(folder.add), ...folder.repetitions()]
+    // A call is named before its output, and an error comes last, so that it stays on the screen.
+    const hasNews = lines.length > 0 || problems.length > 0
+    if (hasNews || nowMs() - followed.callsShownMs >= CALLS_EVERY_MS) showCalls(followed)
+    screen.output(lines.map((line) => `${paint.quiet(`${component} |`)} ${line}`))
+    for (const problem of problems) showProblem(problem, followed)
   }
 
   return () => {
     try {
       for (const [component, { code }] of Object.entries(components())) {
-        if (code) showNews(component, follow(component, code))
+        if (code) showNews(follow(component, code))
       }
     } catch {
       // The logs are being removed. An error here would end the supervisor, and leave the components running.

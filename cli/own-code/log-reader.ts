@@ -1,10 +1,16 @@
 /** Finds in a component's log what the learner's code has done: see `kit/loading/own-code-reporter.ts`. */
 import { statSync } from 'node:fs'
+import type { LoadedCode } from '#cluster/data/cluster-state.ts'
 import { readPart } from '#cluster/readiness/boot-journal.ts'
+import { isPart } from '#course/runner/reports/running-parts.ts'
 import { PLACE_OF_BUG } from '#kit/contracts/log.ts'
+import { authorOfLine } from './own-functions.ts'
 import { shortened } from './shortened.ts'
 
-export type LogEntry = Problem | { readonly kind: 'called' | 'printed'; readonly text: string }
+/** `continued` is a further line of the message that was `printed` last. */
+export type LogEntry =
+  | Problem
+  | { readonly kind: 'started' | 'called' | 'printed' | 'continued'; readonly text: string }
 
 export interface Problem {
   readonly kind: 'error' | 'blocked' | 'unblocked' | 'exited'
@@ -15,12 +21,29 @@ export interface Problem {
 }
 
 const CHUNK_BYTES = 1024 * 1024
-const REPORT = /^\S+ trace (\w+) (.*)/s
+const REPORT = /^\S+ trace (\S+) (.*)/s
+const START = /^\S+ info {2}\S+ has started$/
 const EXIT = /^\S+ warn {2}supervisor \S+ (.*); starting it again /
 
-/** Returns a function that yields the entries that were added since its last call. */
-export function createLogReader(file: string, component: string, offset: number): () => Generator<LogEntry> {
-  let position = offset
+/** Returns a function that yields the entries that were added since its last call. It begins at `code.logOffset`. */
+export function createLogReader(file: string, component: string, code: LoadedCode): () => Generator<LogEntry> {
+  let position = code.logOffset
+  /** By place. A retry fails there again and again, and a title needs the file to be parsed. */
+  const titles = new Map<string, string>()
+
+  function entryOf(line: string): LogEntry | undefined {
+    const [, kind, reported] = REPORT.exec(line) ?? []
+    if (kind) return reportedEntry(kind, shortened(reported!), component, code)
+    if (START.test(line)) return { kind: 'started', text: '' }
+    const how = EXIT.exec(line)?.[1]
+    if (how) return { kind: 'exited', key: how, text: `${component} ${shortened(how)}, and was started again.` }
+    const place = PLACE_OF_BUG.exec(line)?.[1]
+    if (!place) return undefined
+    if (!titles.has(place)) titles.set(place, shortened(titleOfError(place, code)))
+    const what = line.replace(PLACE_OF_BUG, '').replace(/^\S+ (?:warn |error) /, '')
+    return { kind: 'error', key: place, text: `${titles.get(place)}\n    ${shortened(what)}` }
+  }
+
   return function* () {
     const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
     // A log that has shrunk was begun again.
@@ -31,34 +54,44 @@ export function createLogReader(file: string, component: string, offset: number)
       if (end === 0) return
       position += end
       for (const line of bytes.toString('utf8', 0, end).split(/\r?\n/)) {
-        const entry = entryOf(line, component)
+        const entry = entryOf(line)
         if (entry) yield entry
       }
     }
   }
 }
 
-function entryOf(line: string, component: string): LogEntry | undefined {
-  const [, kind, reported = ''] = REPORT.exec(line) ?? []
-  const text = shortened(reported)
-  if (kind === 'called' || kind === 'printed') return { kind, text }
-  if (kind === 'blocked') {
-    return {
-      kind,
-      key: text,
-      text: `Your loop ${text} has blocked ${component} for seconds. Is it endless?`,
-    }
+function reportedEntry(kind: string, text: string, component: string, code: LoadedCode): LogEntry | undefined {
+  // If our code stands in for all parts, the learner has nothing to do with the failure.
+  const error = (title: string): Problem | undefined =>
+    code.functions.some(isPart) ? { kind: 'error', key: kind, text: `${title}\n    ${text}` } : undefined
+  switch (kind) {
+    case 'called':
+    case 'printed':
+    case 'continued':
+      return { kind, text }
+    case 'blocked':
+      return { kind, key: text, text: `Your loop ${text} has blocked ${component} for seconds. Is it endless?` }
+    case 'unblocked':
+      return { kind, key: text, text: `Your loop ${text} has ended, and no longer blocks ${component}.` }
+    case 'refused-by-api-server':
+      return error(`The API server has refused a request of ${component}, which runs your code`)
+    case 'refused-by-kernel':
+      return error(`The kernel has refused rules of ${component}, so they are not in effect`)
+    case 'threw':
+      return error(`Your code in ${component} has thrown a value that is not an Error, so its line is not known`)
+    default:
+      return undefined
   }
-  if (kind === 'unblocked') {
-    return { kind, key: text, text: `Your loop ${text} has ended, and no longer blocks ${component}.` }
+}
+
+function titleOfError(place: string, code: LoadedCode): string {
+  switch (authorOfLine(place, code)) {
+    case 'learner':
+      return `Your code has thrown an error at ${place}`
+    case 'kit':
+      return `The given code has failed at ${place}, perhaps on a result of your code`
+    case 'unknown':
+      return `An error was thrown at ${place}, in an earlier version of that file`
   }
-  const how = EXIT.exec(line)?.[1]
-  if (how) return { kind: 'exited', key: how, text: `${component} ${shortened(how)}, and was started again.` }
-  const place = PLACE_OF_BUG.exec(line)?.[1]
-  if (!place) return undefined
-  const title = place.includes('/src/')
-    ? `Your code has thrown an error at ${place}`
-    : `The given code has failed at ${place}, perhaps on a result of your code`
-  const what = line.replace(PLACE_OF_BUG, '').replace(/^\S+ (?:warn |error) /, '')
-  return { kind: 'error', key: place, text: `${shortened(title)}\n    ${shortened(what)}` }
 }

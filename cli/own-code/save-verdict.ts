@@ -1,5 +1,5 @@
 /** What the terminal of `npm start -- --watch` says about the tests of a save. */
-import { type Lab, namesOf } from '#course/catalog.ts'
+import { type Lab, namesOf, type Step } from '#course/catalog.ts'
 import {
   failingTest,
   hasMistake,
@@ -24,6 +24,13 @@ export function hasFailed(outcome: StepOutcome): boolean {
   if (leftOutBy || otherFault || status === 'skipped') return true
   // A method may fail beside our other methods only because it stores its data in another way.
   return hasMistake(outcome) && !(status === 'begun' && blame?.kind === 'guess')
+}
+
+/** @param groups of steps, in the order in which they are tested */
+export function describePlan(lab: Lab, groups: readonly (readonly Step[])[]): string {
+  const stepsOf = (group: readonly Step[]) => lab.steps.filter(({ id }) => group.some((step) => step.id === id))
+  const names = groups.map((group) => namesOf(lab, stepsOf(group)))
+  return `Testing ${groups[0]!.length === 1 ? 'step' : 'steps'} ${names.join(', and then ')}.`
 }
 
 /** @param outcomes none has failed. Those of unfinished steps have the findings of the trials, such as `confirmed` */

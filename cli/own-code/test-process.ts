@@ -1,7 +1,6 @@
 /**
  * Process entry: runs the tests of each begun step that uses a saved file, and sends the results to `run-tests.ts`. Its
- * arguments are the lab's number and the files. In the process that manages the cluster, a learner's mistake could end
- * that process.
+ * argument is a `TestJob` as JSON. In the process that manages the cluster, a learner's mistake could end that process.
  *
  * These runs give no points, and write no pass note, because the tests with Docker are left out.
  */
@@ -15,19 +14,32 @@ import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs
 import { filesLoadedBy } from '#course/runner/verdict/loaded-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
-import { describeFailure, describeSuccesses, explainFailure, hasFailed } from './save-verdict.ts'
+import { describeFailure, describePlan, describeSuccesses, explainFailure, hasFailed } from './save-verdict.ts'
 
-export type TestMessage = { readonly text: string; readonly hasFailed: boolean } | 'done'
+export interface TestJob {
+  readonly lab: number
+  /** The files whose code has not been tested, from the root. */
+  readonly files: readonly string[]
+  /** Those of them whose steps come first. Default: all. */
+  readonly newest?: readonly string[]
+}
 
-const [labNumber, ...saved] = process.argv.slice(2)
-const lab: Lab = readCatalog().find(({ number }) => number === Number(labNumber))!
+export type TestMessage =
+  | { readonly kind: 'plan' | 'success' | 'failure'; readonly text: string }
+  | { readonly kind: 'done'; readonly hasPassed: boolean }
+
+const { lab: labNumber, files: saved, newest = saved }: TestJob = JSON.parse(process.argv[2]!)
+const lab: Lab = readCatalog().find(({ number }) => number === labNumber)!
 const code = readLabCode(root, lab)
 const steps = lab.steps.map(withoutContainerTests).filter((step) => isBegun(step) && usesSavedFile(step))
-if (steps.length > 0) await testSteps()
-await send('done')
+await send({ kind: 'done', hasPassed: steps.length === 0 || (await testSteps()) })
 process.exit()
 
-async function testSteps(): Promise<void> {
+async function testSteps(): Promise<boolean> {
+  // The learner waits for the steps that they are working on. If one fails, the others would only repeat that.
+  const first = steps.filter((step) => hasFileOf(newest, step))
+  const groups = [first, steps.filter((step) => !first.includes(step))].filter((group) => group.length > 0)
+  await send({ kind: 'plan', text: describePlan(lab, groups) })
   const runner = await createLabRunner([{ lab, steps }], { watchesLoops: true })
   // A newer save has made this run useless, or the cluster has stopped.
   process.once('disconnect', () => runner.stop())
@@ -35,11 +47,10 @@ async function testSteps(): Promise<void> {
     ...runner,
     run: async (...all) => (process.connected ? runner.run(...all) : 'stopped'),
   }
-  // The learner waits for the steps that the saved files belong to. If one fails, the others would only repeat that.
-  for (const group of [steps.filter(hasSavedFile), steps.filter((step) => !hasSavedFile(step))]) {
-    if (group.length > 0 && !(await testGroup(whileWanted, group))) break
-  }
+  let hasPassed = true
+  for (const group of groups) hasPassed &&= await testGroup(whileWanted, group)
   await runner.close()
+  return hasPassed
 }
 
 /** Returns whether all these steps are free of mistakes. */
@@ -51,7 +62,7 @@ async function testGroup(runner: LabRunner, group: readonly Step[]): Promise<boo
     outcomes.push(outcome.status === 'begun' && !hasFailed(outcome) ? await examine(runner, outcome) : outcome)
   }
   const successes = outcomes.filter((outcome) => !hasFailed(outcome))
-  for (const text of describeSuccesses(lab, successes)) await send({ text, hasFailed: false })
+  for (const text of describeSuccesses(lab, successes)) await send({ kind: 'success', text })
 
   // As in the report of `npm run lab`, one failure is explained. It comes last, so that it stays on the screen.
   const failures = outcomes.filter(hasFailed)
@@ -59,8 +70,8 @@ async function testGroup(runner: LabRunner, group: readonly Step[]): Promise<boo
   if (!shown) return outcomes.length === group.length
   const others = failures.filter((outcome) => outcome !== shown)
   const explanation = explainFailure(await examine(runner, shown), code).map((line) => `    ${line}`)
-  for (const other of others) await send({ text: describeFailure(other), hasFailed: true })
-  await send({ text: [describeFailure(shown), ...explanation].join('\n'), hasFailed: true })
+  for (const other of others) await send({ kind: 'failure', text: describeFailure(other) })
+  await send({ kind: 'failure', text: [describeFailure(shown), ...explanation].join('\n') })
   return false
 }
 
@@ -75,8 +86,8 @@ function filesOf({ files }: Step): string[] {
   return files.map((file) => `labs/${lab.name}/src/${file}`)
 }
 
-function hasSavedFile(step: Step): boolean {
-  return filesOf(step).some((file) => saved.includes(file))
+function hasFileOf(files: readonly string[], step: Step): boolean {
+  return filesOf(step).some((file) => files.includes(file))
 }
 
 /** A change to a function that we have written counts, too, because the cluster runs it. */
@@ -90,7 +101,7 @@ function usesSavedFile(step: Step): boolean {
   const isUsable = (file: string) =>
     lab.steps.every((other) => !(step.whole || other.whole) || !filesOf(other).includes(file))
   const tests = step.tests.map((test) => `labs/${lab.name}/${test}`)
-  if (hasSavedFile(step)) return tests.length > 0
+  if (hasFileOf(saved, step)) return tests.length > 0
   const loaded = filesLoadedBy(tests, code.read)
   return saved.some((file) => isUsable(file) && loaded.has(solutionFile(file)))
 }

@@ -2,85 +2,113 @@
  * `npm start -- --mine 3 --watch`: after each save in a lab, loads its code and runs its tests. In labs 1 and 2, the
  * tests come first. A newer save ends the work on the one before it.
  */
-import { statSync } from 'node:fs'
-import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { StartedComponents } from '#cluster/boot/boot-options.ts'
-import { nameFlag } from '#cluster/data/cluster-directory.ts'
+import { heldBackLabs, recordAccepted } from '#cluster/data/accepted-code.ts'
+import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { describeError } from '#kit/contracts/log.ts'
-import { counted, listed } from '#kit/counted.ts'
-import { repositoryRoot } from '#kit/repository-root.ts'
-import { listOwnFiles, type OwnTexts, ownFolders, readOwnTexts } from '#loading/own-texts.ts'
-import type { CodeLoader, Save } from './code-loader.ts'
+import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
+import type { CodeLoader, LoadResult, Save } from './code-loader.ts'
+import { differences, nameFiles, trackChanges } from './file-changes.ts'
 import { runTests } from './run-tests.ts'
+import type { Screen } from './screen.ts'
 
 export interface SaveWatch {
-  /** Loads the lab's files without waiting for their tests. */
-  loadAnyway(): void
+  /** Loads the lab's files without waiting for their tests. Resolves with undefined if the cluster has them already. */
+  loadAnyway(): Promise<LoadResult | undefined>
 }
 
-/** Notifications of the file system get lost when an editor saves by renaming, so we look at the files' times. */
+export interface WatchContext {
+  readonly directory: ClusterDirectory
+  readonly loader: CodeLoader
+  readonly screen: Screen
+  readonly started: StartedComponents
+  /** The files as the start has seen them, with those that it has held back. */
+  readonly textsAtStart: OwnTexts
+}
+
 const LOOK_EVERY_MS = 100
 /** An editor may save in several steps, and `npm run reset` writes many files. */
 const SETTLE_MS = 50
-/** The tests would take the CPU from a component that is starting. */
-const TESTS_WAIT_MS = 1_000
-const MAX_NAMED_FILES = 3
+/** The tests would take the CPU from a component that has just started. */
+const TESTS_WAIT_MS = 700
 
-export function watchSaves(lab: number, cluster: string, loader: CodeLoader, started: StartedComponents): SaveWatch {
-  const folder = ownFolders(String(lab))[0]!
+export function watchSaves(lab: number, { directory, loader, screen, started, textsAtStart }: WatchContext): SaveWatch {
+  const folder = ownFolder(lab)
   const testsFirst = LABS_THAT_STORE.includes(lab)
-  let seen = started.texts
+  const loadCommand = `npm run cluster -- load${nameFlag(directory.name)}`
+  const changesOnDisk = trackChanges([folder])
+  let seen = textsAtStart
   /** A file stays here until a run of its tests has come to its end. */
   const untested = new Set<string>()
-  let stamp: string | undefined
   let current = new AbortController()
 
-  async function handleSave(signal: AbortSignal, isForced: boolean): Promise<void> {
+  async function handleSave(signal: AbortSignal, isForced: boolean): Promise<LoadResult | undefined> {
     const savedMs = performance.now()
     await sleep(SETTLE_MS)
     const loaded = await loader.loadedTexts()
-    if (isOutdated(signal)) return
+    if (isOutdated(signal))
+      return { message: 'A newer save has come first, so this load was given up.', hasFailed: true }
     const texts = readOwnTexts(String(lab))
-    const save = { texts, changed: differences(loaded, texts), savedMs }
-    const saved = differences(seen, texts)
+    const save = { texts, changed: differencesInLab(loaded, texts), savedMs }
+    const saved = differencesInLab(seen, texts)
     seen = texts
     const heading = isForced ? 'As you have asked:' : describeSave(saved.length > 0 ? saved : save.changed, texts)
+    if (saved.length > 0 || save.changed.length > 0) screen.unpin()
+    let result: LoadResult | undefined
     try {
       if (save.changed.length === 0) {
-        if (saved.length > 0) console.log(`\n${heading} The cluster has this code already.`)
-      } else if (testsFirst && !isForced) await loadIfTestsPass(save, heading, signal)
-      else console.log(`\n${heading} ${await loader.load(save)}`)
+        if (saved.length > 0) screen.say(`\n${heading} The cluster has this code already.`)
+      } else if (testsFirst && !isForced) await loadIfTestsPass(save, saved, heading, signal)
+      else {
+        result = await load(save, signal)
+        screen.say(`\n${heading} ${result.message}`)
+      }
     } catch (error) {
-      const refusal = paint.bad('It is not loaded, and your earlier code still runs.')
-      if (!signal.aborted) console.log(`\n${heading} ${refusal}\n${describeError(error)}`)
-      return
+      const message = `${paint.bad(`It is not loaded, and ${whatRuns()}.`)}\n${describeError(error)}`
+      if (!signal.aborted) screen.pin(folder, `\n${heading} ${message}`)
+      return { message, hasFailed: true }
     }
-    if (!testsFirst) await testAfterLoad(save, signal)
+    if (!testsFirst) testAfterLoad(save, signal).catch((error: unknown) => sayFailure(error, signal))
+    return result
   }
 
-  async function loadIfTestsPass(save: Save, heading: string, signal: AbortSignal): Promise<void> {
+  async function load(save: Save, signal: AbortSignal): Promise<LoadResult> {
+    const result = await loader.load(save, signal)
+    if (testsFirst && !started.stopping.aborted) recordAccepted(directory, lab, save.texts)
+    return result
+  }
+
+  async function loadIfTestsPass(save: Save, saved: string[], heading: string, signal: AbortSignal): Promise<void> {
     await loader.checkSyntax(save)
-    console.log(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
-    const hasPassed = await runTests({ lab, files: save.changed, signal })
+    screen.say(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
+    // A mistake in a file that no component contains must not hold back the later saves of other files.
+    const files = [...new Set([...saved, ...loader.filesInUse(save)])]
+    const whileWaiting = `To load it without waiting: ${loadCommand}`
+    const hasPassed = await runTests({ lab, files, newest: saved, whileWaiting, screen, signal })
     // The tests have read the disk, so their result is about these texts only if nothing was saved since.
     if (isOutdated(signal)) return
-    console.log(hasPassed ? await loader.load(save) : paint.open(notLoadedNote(cluster)))
+    if (hasPassed) screen.say((await load(save, signal)).message)
+    else screen.pin(folder, paint.open(`So it is not loaded, and ${whatRuns()}. To load it anyway: ${loadCommand}`))
   }
 
   async function testAfterLoad({ changed }: Save, signal: AbortSignal): Promise<void> {
     for (const file of changed) untested.add(file)
     if (untested.size === 0) return
     await sleep(TESTS_WAIT_MS, undefined, { signal })
-    await runTests({ lab, files: [...untested], signal })
+    await runTests({ lab, files: [...untested], screen, signal })
     if (!signal.aborted) untested.clear()
   }
 
-  function differences(a: OwnTexts, b: OwnTexts): string[] {
-    const paths = [...new Set([...a.keys(), ...b.keys()])]
-    return paths.filter((path) => path.startsWith(folder) && a.get(path) !== b.get(path))
+  function whatRuns(): string {
+    const isHeldBack = heldBackLabs(started.supervisor.state()).includes(lab)
+    return isHeldBack ? `our code still runs for all of lab ${lab}` : 'your earlier code still runs'
+  }
+
+  function differencesInLab(a: OwnTexts, b: OwnTexts): string[] {
+    return differences(a, b).filter((path) => path.startsWith(folder))
   }
 
   /** After a newer save, this also starts the work on that one. */
@@ -90,46 +118,38 @@ export function watchSaves(lab: number, cluster: string, loader: CodeLoader, sta
   }
 
   function lookForSave(): void {
-    if (stamp !== stampOf(lab)) startOver(false)
+    if (changesOnDisk().length > 0) void startOver(false)
   }
 
-  function startOver(isForced: boolean): void {
-    stamp = stampOf(lab)
+  function startOver(isForced: boolean): Promise<LoadResult | undefined> {
     current.abort()
     current = new AbortController()
     const { signal } = current
-    handleSave(signal, isForced).catch((error: unknown) => {
-      if (!isOutdated(signal)) console.log(paint.bad(`Your save could not be handled: ${describeError(error)}`))
-    })
+    return handleSave(signal, isForced).catch((error: unknown) => sayFailure(error, signal))
   }
 
+  function sayFailure(error: unknown, signal: AbortSignal): LoadResult {
+    const message = `Your save could not be handled: ${describeError(error)}`
+    if (!isOutdated(signal)) screen.say(paint.bad(message))
+    return { message, hasFailed: true }
+  }
+
+  // The learner may have saved while the cluster was starting.
+  if (differencesInLab(seen, readOwnTexts(String(lab))).length > 0) void startOver(false)
   const timer = setInterval(lookForSave, LOOK_EVERY_MS)
   started.stopping.addEventListener('abort', () => {
     clearInterval(timer)
     current.abort()
   })
-  return { loadAnyway: () => startOver(true) }
-}
-
-/** It changes whenever a file of the lab is written, added or removed. */
-function stampOf(lab: number): string {
-  try {
-    const stamps = listOwnFiles(String(lab)).map((path) => {
-      const { size, mtimeMs, ctimeMs } = statSync(join(repositoryRoot, path))
-      return [path, size, mtimeMs, ctimeMs]
-    })
-    return stamps.join()
-  } catch {
-    return 'a file or folder is being replaced'
+  return {
+    loadAnyway() {
+      // A save just before the request is part of it, and no newer one.
+      changesOnDisk()
+      return startOver(true)
+    },
   }
 }
 
 function describeSave(paths: readonly string[], texts: OwnTexts): string {
-  const names =
-    paths.length > MAX_NAMED_FILES ? counted(paths.length, 'file') : listed(paths.map((path) => basename(path)))
-  return `${names} ${paths.some((path) => texts.has(path)) ? 'saved' : 'removed'}.`
-}
-
-function notLoadedNote(cluster: string): string {
-  return `So it is not loaded, and your earlier code still runs. To load it anyway: npm run cluster -- load${nameFlag(cluster)}`
+  return `${nameFiles(paths)} ${paths.some((path) => texts.has(path)) ? 'saved' : 'removed'}.`
 }

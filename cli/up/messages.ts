@@ -3,6 +3,7 @@
 import { join, relative, sep } from 'node:path'
 import type { BootResult } from '#cluster/boot/boot.ts'
 import { runningFunctions } from '#cluster/components/bundle-programs.ts'
+import { heldBackLabs } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
@@ -13,9 +14,9 @@ import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { withSlashes } from '#loading/component-sources.ts'
+import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
-import { readCodeStatus } from '../own-code/code-status.ts'
+import { heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { shellWord, useKubeconfig } from '../user-shell.mjs'
 
 export interface StartupResult {
@@ -44,10 +45,23 @@ export function findingsOf(result: BootResult & { ready: true }): Pick<StartupRe
 
 /** Which of the learner's code the components run. After `--detach`, nobody has seen its problems during the start. */
 export function ownCodeLines(directory: ClusterDirectory, flags: UpFlags, withProblems: boolean): string[] {
-  const state = withProblems ? readJsonFile<ClusterState>(directory.stateFile) : undefined
-  const problems = state ? readCodeStatus(directory, state).flatMap(({ lastProblem }) => lastProblem ?? []) : []
+  const state = readJsonFile<ClusterState>(directory.stateFile)
+  const problems =
+    state && withProblems ? readCodeStatus(directory, state).flatMap(({ lastProblem }) => lastProblem ?? []) : []
   const isSmall = (lab: number) => flags.small?.includes(lab) ?? false
-  return [...ownSteps(flags.mine, isSmall, runningFunctions(directory, flags)), ...problems.map(paintFault)]
+  return [
+    ...ownSteps(runningLabs(directory, flags), isSmall, runningFunctions(directory, flags)),
+    ...heldBackNotes(flags.name, state).map((note) => paint.open(note)),
+    ...problems.map(paintFault),
+  ]
+}
+
+/** `--mine`, without the labs that are held back. */
+function runningLabs({ stateFile }: ClusterDirectory, { mine }: UpFlags): string {
+  const heldBack = heldBackLabs(readJsonFile<ClusterState>(stateFile))
+  return parseMine(mine)
+    .filter((lab) => !heldBack.includes(lab))
+    .join()
 }
 
 export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: StartupResult): void {
@@ -94,7 +108,8 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   if (flags.cloud) lines.push('', paint.open(CLOUD_NOTE))
   for (const limit of limits) lines.push('', paint.open(limit))
   if (flags.mine) lines.push('', ...ownCodeLines(directory, flags, flags.detach ?? false))
-  for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false)) lines.push(paint.open(line))
+  for (const line of standIns(runningLabs(directory, flags), (lab) => flags.small?.includes(lab) ?? false))
+    lines.push(paint.open(line))
   if (flags.watch)
     lines.push('', 'Save a file of your lab, and the cluster loads it. This terminal shows what it does.')
   for (const fault of faults) lines.push('', paintFault(fault))

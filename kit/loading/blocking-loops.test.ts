@@ -49,3 +49,17 @@ it('raises no alarm for a loop that lets timers fire', () => {
   })
   expect(reports).toEqual([])
 })
+
+it('reads the clock rarely in a quick loop, and never in a short one', () => {
+  let readings = 0
+  const nowMs = () => ++readings / 1000
+  const { startLoop } = watchBlockingLoops({ onBlocked() {}, onEnded() {}, nowMs, cpuMs: () => 0 })
+  const readingsIn = (rounds: number) => {
+    readings = 0
+    const round = startLoop({ file: 'queue.ts', line: 1, column: 1, symbol: 'add' })
+    for (let done = 0; done < rounds; done++) round()
+    return readings
+  }
+  expect(readingsIn(8)).toBe(0)
+  expect(readingsIn(100_000)).toBeLessThan(2_000)
+})

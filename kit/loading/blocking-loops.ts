@@ -23,6 +23,12 @@ export interface LoopWatch {
 
 /** To ask for the CPU time takes far longer than a round. */
 const LOOK_EVERY_MS = 100
+/** Even the clock takes longer to read than a short round. So quick loops read it only after this many rounds. */
+const MAX_ROUNDS_UNTIMED = 64
+/** Most loops end before this round, and never read the clock. */
+const FIRST_TIMED_ROUND = 10
+/** A loop counts as quick while the rounds between two readings take less than this. */
+const QUICK_MS = 1
 /** A debugger may compute for a long time within one round. */
 const MAX_COUNTED_MS = 500
 
@@ -31,12 +37,22 @@ export function watchBlockingLoops({ onBlocked, onEnded, nowMs, cpuMs }: LoopWat
   let blocking: LoopPlace | undefined
   return {
     startLoop(place) {
-      let lookedMs = nowMs()
+      let timedMs: number | undefined
+      let lookedMs: number | undefined
+      let roundsUntimed = 1
+      let roundsLeft = FIRST_TIMED_ROUND
       let last: { ticks: number; cpuMs: number } | undefined
       let usedMs = 0
       return () => {
-        if (blocking || nowMs() - lookedMs < LOOK_EVERY_MS) return
-        lookedMs = nowMs()
+        if (--roundsLeft > 0) return
+        const now = nowMs()
+        const isQuick = timedMs !== undefined && now - timedMs < QUICK_MS
+        roundsUntimed = isQuick ? Math.min(2 * roundsUntimed, MAX_ROUNDS_UNTIMED) : 1
+        roundsLeft = roundsUntimed
+        timedMs = now
+        lookedMs ??= now
+        if (blocking || now - lookedMs < LOOK_EVERY_MS) return
+        lookedMs = now
         const current = { ticks, cpuMs: cpuMs() }
         usedMs = last?.ticks === ticks ? usedMs + Math.min(current.cpuMs - last.cpuMs, MAX_COUNTED_MS) : 0
         last = current

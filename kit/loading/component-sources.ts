@@ -91,7 +91,8 @@ export function findOwnFiles(
       const file = whoseFile({ specifier, importer, target }, hasWritten)
       // With `texts`, the disk may have lost a file that still counts, or have one that does not count yet.
       const isDeleted = isOwn(target) && !(exists(target) && existsSync(base + target)) && exists(file)
-      return isDeleted || specifier !== written || (file !== target && isOwn(file)) ? base + file : undefined
+      // A file of the learner's may be a link, which the loader would follow out of the lab.
+      return isDeleted || specifier !== written || hasWritten(file) ? base + file : undefined
     },
     load(file) {
       const path = fromRoot(file)

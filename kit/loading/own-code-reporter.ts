@@ -3,16 +3,20 @@
  * the component's log, because that also leaves a container. `cli/own-code/log-reader.ts` reads them. After its time,
  * a line has one of these forms:
  *
- *     trace loaded
  *     trace called labs/03-scheduler/src/queue.ts:SchedulingQueue.add
  *     trace printed node-1 gets 75
+ *     trace continued a further line of the same message
+ *     trace refused-by-api-server pod default/web: Binding "web" is invalid: …
+ *     trace refused-by-kernel rules not applied: …
+ *     trace threw pod default/web: a value that is not an Error
  *     trace blocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
  *     trace unblocked in SchedulingQueue.add (labs/03-scheduler/src/queue.ts:78)
  */
 import { basename } from 'node:path'
-import { createLog, PLACE_OF_BUG } from '#kit/contracts/log.ts'
+import { createLog, describeError, failureListeners, PLACE_OF_BUG } from '#kit/contracts/log.ts'
 import { watchBlockingLoops } from './blocking-loops.ts'
 import type { LoopPlace } from './loop-limit.ts'
+import { createRefusalFilter } from './refusals.ts'
 
 const TICK_MS = 250
 /** No timer fires during an endless loop, so one that prints cannot fill the disk. */
@@ -22,6 +26,9 @@ const NOT_THE_LEARNERS = /^(\d{4}-\d\d-\d\dT\S+ (info |warn |error) |\(node:\d+\
 
 const writeToLog = process.stderr.write.bind(process.stderr)
 const called = new Set<string>()
+const refuserOf = createRefusalFilter(() => performance.now())
+/** The kinds of failure that have been reported. The component's own lines have the further ones. */
+const reportedFailures = new Set<string>()
 let printedLines = 0
 /** The learner's code is about to write a line with the component's `log`. */
 let isOwnLogLine = false
@@ -46,7 +53,7 @@ setInterval(() => {
   loops.tick()
   printedLines = 0
 }, TICK_MS).unref()
-report('loaded')
+failureListeners.push(reportFailure)
 
 function report(text: string): void {
   writeToLog(`${new Date().toISOString()} trace ${text}\n`)
@@ -60,6 +67,17 @@ function noteCall(name: string): void {
   if (called.has(name)) return
   called.add(name)
   report(`called ${name}`)
+}
+
+function reportFailure(message: string, cause: unknown): void {
+  const refuser = refuserOf(message, cause)
+  const isThrownValue = cause !== undefined && !(cause instanceof Error)
+  const kind = refuser ? `refused-by-${refuser}` : isThrownValue && 'threw'
+  if (!kind || reportedFailures.has(kind)) return
+  reportedFailures.add(kind)
+  const words = cause === undefined ? '' : describeError(cause)
+  const text = message.includes(words) ? message : `${message}: ${words}`
+  report(`${kind} ${text.trim().replace(/\s+/g, ' ')}`)
 }
 
 function noteLog(message: unknown): unknown {
@@ -79,9 +97,9 @@ function write(chunk: string | Uint8Array, ...rest: unknown[]): boolean {
 }
 
 function print(text: string): void {
-  for (const line of text.split('\n')) {
+  for (const [index, line] of text.split('\n').entries()) {
     printedLines++
-    if (printedLines <= MAX_LINES_PER_TICK) report(`printed ${line}`)
+    if (printedLines <= MAX_LINES_PER_TICK) report(`${index === 0 ? 'printed' : 'continued'} ${line}`)
     if (printedLines === MAX_LINES_PER_TICK + 1) report('printed … lines are left out here, because they come too fast')
   }
 }

@@ -7,8 +7,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { listFiles } from '#kit/system/file-tree.ts'
 import { LAB_OF, parseMine } from './component-sources.ts'
+import { listOwnFiles } from './own-files.ts'
 import { isCodeFile } from './whose-file.ts'
 
 /** By path from the root. */
@@ -22,23 +22,28 @@ export interface BundledCode {
   readonly functions: readonly string[]
 }
 
-export function ownFolders(mine: string | undefined): string[] {
-  return parseMine(mine).map((lab) => `labs/${Object.values(LAB_OF)[lab - 1]}/src/`)
+/** In the place of a hash: our file stands in, because the learner's is not among the texts. */
+export const MISSING = 'missing'
+
+/** `labs/03-scheduler/src/` */
+export function ownFolder(lab: number): string {
+  return `labs/${Object.values(LAB_OF)[lab - 1]}/src/`
 }
 
-/** The paths of all files that a program could import. */
-export function listOwnFiles(mine: string | undefined): string[] {
-  return ownFolders(mine)
-    .flatMap((folder) => listFiles(join(repositoryRoot, folder.slice(0, -1))).map((path) => folder + path))
+/** The files in such a folder that a program could import, by path from the root. */
+export function listCodeFiles(folder: string): string[] {
+  return listOwnFiles(join(repositoryRoot, folder))
     .filter(isCodeFile)
+    .map((path) => folder + path)
 }
 
 export function readOwnTexts(mine: string | undefined): OwnTexts {
-  return new Map(listOwnFiles(mine).map((path) => [path, decodeText(readFileSync(join(repositoryRoot, path)))]))
+  const paths = parseMine(mine).map(ownFolder).flatMap(listCodeFiles)
+  return new Map(paths.map((path) => [path, decodeText(readFileSync(join(repositoryRoot, path)))]))
 }
 
 export function hashOf(text: string | undefined): string {
-  return text === undefined ? 'missing' : createHash('sha256').update(text).digest('hex').slice(0, 16)
+  return text === undefined ? MISSING : createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
 /** The files of a program whose text is no longer the one that was bundled. */

@@ -45,5 +45,6 @@ it('a solution that stands in works with the learner’s other files, however th
   const importer = `${repositoryRoot}/solutions/03-scheduler/cache.ts`
   expect(own.resolve('./queue.ts', importer)).toBe(queue)
   expect(own.resolve('./queue.ts', importer.replaceAll('/', '\\'))).toBe(queue)
-  expect(own.resolve('./queue.ts', queue)).toBeUndefined()
+  // Otherwise, the loader would follow a link out of the lab.
+  expect(own.resolve('./queue.ts', queue)).toBe(queue)
 })

@@ -19,6 +19,8 @@ export interface BootOptions {
   readonly mine?: string | undefined
   /** The caller loads the learner's files into the components whenever they are saved. */
   readonly watch?: boolean | undefined
+  /** The learner's code to begin with. Our files stand in for those that it lacks. Default: as it is on the disk. */
+  readonly texts?: OwnTexts | undefined
   /** Is called when all processes have been started, which is before the cluster is ready. */
   readonly onStarted?: ((started: StartedComponents) => void) | undefined
   /** Of these labs, only these files run, given from the root. */

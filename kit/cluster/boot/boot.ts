@@ -112,7 +112,7 @@ export function createCluster(options: BootOptions): Cluster {
       const limits: string[] = []
       const warn = (limitation: string) => void limits.push(limitation)
       const docker = createEngineClient()
-      const texts = readOwnTexts(options.mine)
+      const texts = options.texts ?? readOwnTexts(options.mine)
       const boot: Boot = { options, directory, texts, controlSocket, docker, steps, journal, report, warn, giveUp }
       const { ready, podCheck } = await runBoot(boot)
       const findings = { podCheck, exiting: journal.exiting() }

@@ -54,6 +54,12 @@ export function runningFunctions(directory: ClusterDirectory, options: CodeOptio
   return programsInUse(options).flatMap((program) => codeOfProgram(directory, program, options)?.functions ?? [])
 }
 
+/** The files of the learner's labs that some component contains, or would contain in the place of ours. */
+export function filesInPrograms(directory: ClusterDirectory, options: CodeOptions): string[] {
+  const filesOf = (program: Program) => Object.keys(codeOfProgram(directory, program, options)?.files ?? {})
+  return [...new Set(programsInUse(options).flatMap(filesOf))]
+}
+
 /** A program contains these files, but calls them only with certain options. */
 function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud }: CodeOptions): string[] {
   const files: string[] = []

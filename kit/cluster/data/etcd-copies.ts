@@ -45,6 +45,11 @@ export function restoreEtcdData(data: string, wanted?: string, nowMs = Date.now(
   return { restored, setAside, copies: listCopies(data) }
 }
 
+/** Whether this is data that a restore has replaced, and no copy from the time before the learner's code ran. */
+export function isSetAside(name: string): boolean {
+  return name.endsWith(SET_ASIDE)
+}
+
 /** In the user's time zone. The name itself has UTC, so that names sort by time. */
 export function dateOfCopy(name: string): string {
   const date = new Date(name.replace(COPY_NAME, '$1T$2:$3:$4Z'))
@@ -60,7 +65,7 @@ function listCopies(data: string): string[] {
 }
 
 function automaticCopies(data: string): string[] {
-  return listCopies(data).filter((name) => !name.endsWith(SET_ASIDE))
+  return listCopies(data).filter((name) => !isSetAside(name))
 }
 
 function membersIn(folder: string): string[] {

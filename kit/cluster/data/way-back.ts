@@ -2,8 +2,9 @@
  * A mistake in lab 1 or 2 can damage a cluster's data, and often without any error. This record says that such code
  * has run on the data, and which copy (`etcd-copies.ts`) is from the time before.
  */
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ClusterDirectory, nameFlag, readJsonFile, writeJsonFile } from './cluster-directory.ts'
+import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile, writeJsonFile } from './cluster-directory.ts'
 import { dateOfCopy } from './etcd-copies.ts'
 
 export const LABS_THAT_STORE: readonly number[] = [1, 2]
@@ -15,7 +16,7 @@ export interface WayBack {
   readonly copy?: string | undefined
   /** The data lies in the cluster's Docker volume, and not in its folder. */
   readonly inVolume: boolean
-  /** Since then, the cluster has neither become ready without that code, nor been restored. */
+  /** Since then, the cluster has neither become ready without that code, nor gone back to a copy. */
   readonly isLatestRun: boolean
 }
 
@@ -30,19 +31,22 @@ export function recordWayBack(directory: ClusterDirectory, wayBack: WayBack): vo
 
 /** @param condition when to take the way back: "If objects are missing" */
 export function describeWayBack({ labs, copy }: WayBack, cluster: string, condition: string): string {
-  const risk = `This cluster has run with your files of lab ${labs.join(' and ')}, where a mistake can damage its data.`
-  const command = (words: string) => `    npm run cluster -- ${words}${nameFlag(cluster)}`
+  const risk = `This cluster has been started for your code of lab ${labs.join(' and ')}, where a mistake can damage its data.`
+  const command = (words: string) => `    ${commandFor(cluster, words)}`
   const way = copy
     ? [
-        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before they ran:`,
+        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before that:`,
         command('down'),
         command(`restore ${copy}`),
       ]
-    : [
-        `The cluster began with them, so there is no copy. ${condition}, delete the data:`,
-        command('down --delete-data'),
-      ]
+    : [`The cluster began that way, so there is no copy. ${condition}, delete the data:`, command('down --delete-data')]
   return [risk, ...way].join('\n')
+}
+
+/** If there is a cluster "small", a command without `--name` may mean that one. So even "default" is named then. */
+export function commandFor(cluster: string, words: string): string {
+  const flag = existsSync(clusterDirectory('small').root) ? ` --name ${cluster}` : nameFlag(cluster)
+  return `npm run cluster -- ${words}${flag}`
 }
 
 function recordFile({ root }: ClusterDirectory): string {

@@ -1,7 +1,7 @@
 /**
  * A local socket through which other commands find the supervisor of a cluster, and ask it to stop the cluster, to
- * stop, start or reload one component, to switch a node off or on, or to load the learner's files. There is no answer:
- * the state file shows what the supervisor has done.
+ * stop, start or reload one component, to switch a node off or on, or to load the learner's files. Only a load is
+ * answered. Otherwise, the state file shows what the supervisor has done.
  *
  * Each start has a socket with a new name, so only this supervisor can accept a connection. A process id cannot tell
  * that, because ids are reused. And a signal cannot stop a supervisor in order on Windows.
@@ -11,14 +11,20 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { rm } from 'node:fs/promises'
 import { connect, createServer, type Server } from 'node:net'
+import { json } from 'node:stream/consumers'
 import { localSocketPath } from '#kit/system/processes.ts'
 
 export interface ControlSocket {
   readonly path: string
   onComponentRequest(listener: (action: ComponentAction, component: string) => void): void
   onPowerRequest(listener: (power: Power, node: string) => void): void
-  onLoadRequest(listener: () => void): void
+  onLoadRequest(listener: () => Promise<LoadAnswer>): void
   close(): void
+}
+
+export interface LoadAnswer {
+  readonly message: string
+  readonly hasFailed: boolean
 }
 
 export type ComponentAction = 'stop' | 'start' | 'reload'
@@ -34,7 +40,7 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
   const path = localSocketPath(`brain-and-muscle-${randomBytes(8).toString('hex')}`)
   let onComponent: ((action: ComponentAction, component: string) => void) | undefined
   let onPower: ((power: Power, node: string) => void) | undefined
-  let onLoad: (() => void) | undefined
+  let onLoad = async (): Promise<LoadAnswer> => ({ message: 'The cluster is still starting.', hasFailed: true })
   const server = createServer((client) => {
     client.on('error', () => {})
     client.once('data', (bytes) => {
@@ -44,7 +50,7 @@ export async function openControlSocket(onStop: () => void): Promise<ControlSock
       if (component) onComponent?.(action as ComponentAction, component)
       else if (node) onPower?.(power as Power, node)
       else if (request === STOP) onStop()
-      else if (request === LOAD) onLoad?.()
+      else if (request === LOAD) void onLoad().then((answer) => client.end(JSON.stringify(answer)))
     })
   })
   try {
@@ -84,9 +90,16 @@ export function askToStop(path: string | undefined): Promise<boolean> {
   return send(path, STOP)
 }
 
-/** Resolves with whether a supervisor listens. */
-export function askToLoad(path: string | undefined): Promise<boolean> {
-  return send(path, LOAD)
+/** Resolves when the load is over. Undefined if no supervisor answers. */
+export async function askToLoad(path: string | undefined): Promise<LoadAnswer | undefined> {
+  if (typeof path !== 'string') return undefined
+  const socket = connect({ path })
+  // This side stays open, because a pipe of Windows cannot be closed in one direction only.
+  socket.write(LOAD)
+  return json(socket).then(
+    (answer) => answer as LoadAnswer,
+    () => undefined,
+  )
 }
 
 /** Resolves with whether a supervisor listens. */

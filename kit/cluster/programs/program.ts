@@ -103,6 +103,8 @@ export function runAsProgram(moduleUrl: string, name: string, start: StartProgra
       const stop = () => void component.stop().finally(() => process.exit(0))
       process.once('SIGTERM', stop)
       if (!isSupervised) process.once('SIGINT', stop)
+      // A load under --watch waits for this line.
+      if (isSupervised) log.info('has started')
     },
     (error) => {
       log.error('could not start', error)

@@ -12,7 +12,7 @@ import type { ListOptions } from '../contracts/api-client.ts'
 import { pause } from '../contracts/clock.ts'
 import type { Context } from '../contracts/component-context.ts'
 import { withUncountedWatches } from '../contracts/component-end.ts'
-import { describeError } from '../contracts/log.ts'
+import { describeError, noteFailure } from '../contracts/log.ts'
 import { startListWatch } from './list-watch.ts'
 
 export interface ControlLoop {
@@ -70,7 +70,8 @@ export function createControlLoop({ client, clock, log, signal }: Context): Cont
       if (signal.aborted || hasReason(error, 'Conflict', 'AlreadyExists')) return false
       if (clock.now() > logged.sinceMs + QUIET_MS) logged = { sinceMs: clock.now(), lines: new Set() }
       const line = `${what}: ${describeError(error)}`
-      if (!logged.lines.has(line)) log.error(what, error)
+      if (logged.lines.has(line)) noteFailure(what, error)
+      else log.error(what, error)
       logged.lines.add(line)
       return false
     }

@@ -135,7 +135,7 @@ export function createEventRecorder(options: {
         // Others need not wait in the queue for this one.
         if (triesLeft > 0 && isTooEarly(error))
           clock.setTimer(RETRY_MS, () => send(about, type, reason, message, triesLeft - 1))
-        else log.warn(`event ${reason} not recorded: ${describeError(error)}`)
+        else log.warn(`event ${reason} not recorded: ${describeError(error)}`, error)
       })
   }
 

@@ -14,10 +14,23 @@ export function createLog(component: string, write: (line: string) => void = (li
   const at = (level: string, message: string) => write(`${new Date().toISOString()} ${level} ${component} ${message}`)
   return {
     info: (message) => at('info ', message),
-    warn: (message, cause) => at('warn ', withPlace(message, cause)),
-    error: (message, cause) =>
-      at('error', cause === undefined ? message : withPlace(`${message}: ${describeError(cause)}`, cause)),
+    warn(message, cause) {
+      at('warn ', withPlace(message, cause))
+      noteFailure(message, cause)
+    },
+    error(message, cause) {
+      at('error', cause === undefined ? message : withPlace(`${message}: ${describeError(cause)}`, cause))
+      noteFailure(message, cause)
+    },
   }
+}
+
+/** A program with a learner's code looks at the cause of each failure: see `kit/loading/own-code-reporter.ts`. */
+export const failureListeners: ((message: string, cause: unknown) => void)[] = []
+
+/** A log does this for each warning and error. Call it for a failure that is not logged. */
+export function noteFailure(message: string, cause: unknown): void {
+  for (const listener of failureListeners) listener(message, cause)
 }
 
 export const silentLog: Log = { info() {}, warn() {}, error() {} }
@@ -31,6 +44,7 @@ export function describeError(cause: unknown): string {
 /** For an error that usually goes only into an Event or an answer. If a bug has caused it, the log must say where. */
 export function logIfBug(log: Log, message: string, cause: unknown): void {
   if (placeOfBug(cause)) log.error(message, cause)
+  else noteFailure(message, cause)
 }
 
 /** The end of a line about a bug. Its group is the place. */

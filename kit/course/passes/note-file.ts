@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { listOwnFiles } from '#loading/own-files.ts'
 import type { Lab, Step } from '../catalog.ts'
 import { makeNote } from './make-note.ts'
 import { isCurrent, isSameNote, NOTE_FILE, type PassNote, parseNotes, printNotes } from './pass-note.ts'
@@ -74,7 +75,7 @@ export function readNotes(root: string, lab: string): PassNote[] {
 /** By path under the lab's `src`. */
 export function readCode(root: string, lab: string): Map<string, string> {
   const src = join(root, 'labs', lab, 'src')
-  const paths = listFiles(src).filter((path) => path.endsWith('.ts'))
+  const paths = listOwnFiles(src).filter((path) => path.endsWith('.ts'))
   return new Map(paths.map((path) => [path, decodeText(readFileSync(join(src, path)))]))
 }
 

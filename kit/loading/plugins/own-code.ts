@@ -5,8 +5,8 @@
 import { join, relative } from 'node:path'
 import type { Metafile, Plugin } from 'esbuild'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { findOwnFiles, withSlashes } from '../component-sources.ts'
-import { type BundledCode, hashOf, type OwnTexts, ownFolders } from '../own-texts.ts'
+import { findOwnFiles, parseMine, withSlashes } from '../component-sources.ts'
+import { type BundledCode, hashOf, type OwnTexts, ownFolder } from '../own-texts.ts'
 import { ownerOf, unwrittenParts } from '../stand-ins.ts'
 import { type Node, type Visit, withInsertions } from '../syntax-tree.ts'
 import { symbolAround, withWatchedLoops } from '../watch-loops.ts'
@@ -56,7 +56,7 @@ function codeInBundle(
   const imported = new Set([entry])
   // The set grows while it is read.
   for (const file of imported) for (const { path } of inputs[file]?.imports ?? []) imported.add(path)
-  const folders = ownFolders(mine)
+  const folders = parseMine(mine).map(ownFolder)
   // Where our file stands in for a missing one, the program changes when that file comes back.
   const paths = [...imported]
     .map((path) => path.replace(/^solutions\/([^/]+)\/(?=.*\.ts$)/, 'labs/$1/src/'))

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROGRAMS, sourceOf } from '#cluster/components/components.ts'
+import { describeHeldBack, heldBackLabs } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
@@ -28,6 +29,7 @@ export function localProcesses(directory: ClusterDirectory): Processes {
       return PROGRAMS.filter((program) => sourceOf(program, labs) !== program)
     },
     isMine: ({ code }) => code?.functions.some(isPart) ?? false,
+    notices: () => heldBackLabs(state()).map((lab) => describeHeldBack(lab, directory.name)),
     isAlive(pid) {
       // A process in a container lives as long as its supervisor lists it.
       const { container, supervisorPid = pid } = state() ?? {}

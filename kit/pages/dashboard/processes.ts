@@ -1,6 +1,7 @@
 /** What the dashboard can do beyond the API: look at the processes behind it, and end them. */
 import type { Program } from '#cluster/components/components.ts'
 import type { ClusterState, ComponentState } from '#cluster/data/cluster-state.ts'
+import type { ClusterView } from './cluster-view.ts'
 import type { MemberReport } from './describe-components.ts'
 
 export interface Processes {
@@ -10,6 +11,8 @@ export interface Processes {
   small?(): readonly Program[]
   /** Whether this component runs a function that the learner has written. */
   isMine?(component: ComponentState): boolean
+  /** What the learner must know about the code that runs. */
+  notices?(): NonNullable<ClusterView['notices']>
   isAlive(pid: number): boolean
   /** By the member's name. Undefined if the member cannot be asked. */
   askMembers(): Promise<ReadonlyMap<string, MemberReport | undefined> | undefined>

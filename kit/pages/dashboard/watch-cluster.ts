@@ -89,7 +89,8 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
       if (restarts > (knownRestarts.get(name) ?? restarts)) outages = withOutage(outages, name, true, nowMs)
       knownRestarts.set(name, restarts)
     }
-    return { name, problem, components, ...describeObjects(list), marks: marksOf(events.list()), outages }
+    const notices = processes?.notices?.()
+    return { name, problem, notices, components, ...describeObjects(list), marks: marksOf(events.list()), outages }
   }
 
   return {

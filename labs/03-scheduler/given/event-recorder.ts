@@ -60,7 +60,7 @@ export function createEventRecorder(client: ApiClient, clock: Clock, log: Log) {
       sending.catch((error) => {
         // The API server deletes Events after an hour. The next one is a new object.
         if (hasReason(error, 'NotFound')) failing.delete(podIdentity(pod))
-        log.warn(`event ${said.reason}: ${describeError(error)}`)
+        log.warn(`event ${said.reason}: ${describeError(error)}`, error)
       })
     },
     /** The pod was bound or deleted: its next Event is a new one. */

@@ -129,7 +129,7 @@ export class PodScheduler {
     queue.retryLater({ ...queued, pod }, clock.now(), reason === 'Unschedulable' ? 'unschedulable' : 'error')
     events.record(pod, failedAnnouncement(message))
     const change = { condition: notScheduled(reason, message), nominatedNodeName: nominations.nodeOf(pod) ?? '' }
-    patchStatus(client, clock, pod, change).catch((error) => log.warn(`status of ${objectKey(pod)}: ${error}`))
+    patchStatus(client, clock, pod, change).catch((error) => log.warn(`status of ${objectKey(pod)}: ${error}`, error))
     wake()
   }
 }

@@ -43,10 +43,16 @@ export function editedFiles(root: string, lab: Lab): string[] {
   return compareStubs(root, stubsOf(root, lab)).edited.map((path) => `labs/${lab.name}/src/${path}`)
 }
 
+/** The text with which a learner's file began. Undefined for a file that they have added. */
+export function stubOf(root: string, file: string): string | undefined {
+  const [, name, path] = /^labs\/([^/]+)\/src\/(.+)$/.exec(file) ?? []
+  return name && stubsOf(root, { name }).files.get(path!)
+}
+
 /** Solutions do not change while a command runs. */
 const stubs = new Map<string, StubTree>()
 
-function stubsOf(root: string, lab: Lab): StubTree {
+function stubsOf(root: string, lab: Pick<Lab, 'name'>): StubTree {
   const key = join(root, lab.name)
   const known = stubs.get(key) ?? generateStubTree(root, lab.name)
   stubs.set(key, known)

@@ -7,6 +7,7 @@ import { basename } from 'node:path'
 import { listed } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
+import { ownerOf } from '#loading/stand-ins.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { courseSteps, type Lab, namesOf, readCatalog } from '../../catalog.ts'
 import { readCode, readNotes } from '../../passes/note-file.ts'
@@ -14,7 +15,7 @@ import { isCurrent } from '../../passes/pass-note.ts'
 import { parseFile } from '../../stubs/declarations.ts'
 import { readLabParts, tasksOf } from '../parts/parts.ts'
 import { readForTrial } from '../parts/solution-files.ts'
-import type { LabPart } from '../parts/written-parts.ts'
+import { type LabPart, writtenParts } from '../parts/written-parts.ts'
 
 type RunningPart = LabPart & { readonly runs: boolean }
 
@@ -34,7 +35,9 @@ export function ownSteps(
   const labs = own.length === 0 ? [] : readCatalog(root).filter(({ number }) => own.includes(number))
   return labs.flatMap((lab) => {
     const steps = isSmall(lab.number) ? lab.steps.filter(({ whole }) => whole) : courseSteps(lab)
-    const parts = runningParts(root, lab, functions).filter(({ step }) => steps.some(({ id }) => id === step))
+    const parts = runningParts(readLabParts(root, lab), lab, functions).filter(({ step }) =>
+      steps.some(({ id }) => id === step),
+    )
     const stepsWhere = (holds: (ofStep: RunningPart[]) => boolean) =>
       steps.filter(({ id }) => holds(parts.filter(({ step }) => step === id)))
     const running = stepsWhere((ofStep) => ofStep.some(({ runs }) => runs))
@@ -66,12 +69,20 @@ export function ownSteps(
  * After a save: why begun parts in these files do not run, and whether that holds for all their parts.
  *
  * @param files of one lab, from the root
+ * @param texts the lab's files as they were bundled. The disk may have newer ones
  */
 export function idleParts(
   files: readonly string[],
   functions: readonly string[],
+  texts: ReadonlyMap<string, string>,
 ): { notes: string[]; isAllIdle: boolean } {
-  const parts = runningParts(repositoryRoot, labOf(files[0]!)!, functions).filter(({ file }) => files.includes(file))
+  const lab = labOf(files[0]!)!
+  const tasks = tasksOf(repositoryRoot, lab).filter(({ file }) => files.includes(file))
+  const parts = runningParts(
+    writtenParts(tasks, (file) => texts.get(file)),
+    lab,
+    functions,
+  )
   return { notes: whyIdle(repositoryRoot, parts), isAllIdle: parts.length > 0 && parts.every(({ runs }) => !runs) }
 }
 
@@ -96,8 +107,8 @@ function labOf(path: string): Lab | undefined {
   return catalog.find(({ name }) => path.startsWith(`labs/${name}/`))
 }
 
-function runningParts(root: string, lab: Lab, functions: readonly string[]): RunningPart[] {
-  return readLabParts(root, lab).map((part) => ({
+function runningParts(parts: readonly LabPart[], lab: Lab, functions: readonly string[]): RunningPart[] {
+  return parts.map((part) => ({
     ...part,
     runs: part.written && functions.some((name) => isNameOf(name, part, lab)),
   }))
@@ -110,9 +121,11 @@ function whyIdle(root: string, parts: readonly RunningPart[]): string[] {
       return `Your ${symbol} does not run while it has the stub's throw, in line ${line} of ${basename(file)}.`
     }
     if (!written) return []
-    const name = ownerOf(part)
+    const name = ownerOf(symbol)
     const unwritten = parts.filter((other) => other.file === file && !other.written)
-    const methods = unwritten.filter((other) => ownerOf(other) === name).map((other) => other.symbol.split('.')[1]!)
+    const methods = unwritten
+      .filter((other) => ownerOf(other.symbol) === name)
+      .map((other) => other.symbol.split('.')[1]!)
     if (methods.length > 0) {
       return `Your ${name} runs once ${listed(methods)} ${methods.length === 1 ? 'is' : 'are'} written.`
     }
@@ -135,13 +148,8 @@ function ourCallers(root: string, name: string, unwritten: readonly LabPart[]): 
     const call = new RegExp(`\\b${callee}\\(`)
     for (const declaration of declarations) {
       const { body } = declaration
-      if (body && call.test(source.slice(body.start, body.end))) reached.add(ownerOf(declaration))
+      if (body && call.test(source.slice(body.start, body.end))) reached.add(ownerOf(declaration.symbol))
     }
   }
-  return [...new Set(unwritten.map(ownerOf))].filter((owner) => reached.has(owner))
-}
-
-/** A function's name, or that of a method's class. */
-function ownerOf({ symbol }: { readonly symbol: string }): string {
-  return symbol.split('.')[0]!
+  return [...new Set(unwritten.map(({ symbol }) => ownerOf(symbol)))].filter((owner) => reached.has(owner))
 }

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { listFiles } from '#kit/system/file-tree.ts'
+import { listOwnFiles } from '#loading/own-files.ts'
 import type { Lab } from '../../catalog.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
 import { labNames } from '../../stubs/stub-tree.ts'
@@ -74,7 +74,7 @@ function hashTrees(root: string, folders: readonly string[], files: readonly str
       .update('\0')
   for (const folder of folders) {
     // Pass notes are a result of the tests, and no input.
-    for (const path of listFiles(join(root, folder), true)) if (!NOTE_FILE.test(path)) add(`${folder}/${path}`)
+    for (const path of listOwnFiles(join(root, folder), true)) if (!NOTE_FILE.test(path)) add(`${folder}/${path}`)
   }
   for (const path of files) if (existsSync(join(root, path))) add(path)
   return hash.digest('hex')

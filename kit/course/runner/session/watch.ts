@@ -5,7 +5,7 @@
  */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { listFiles } from '#kit/system/file-tree.ts'
+import { listOwnFiles } from '#loading/own-files.ts'
 import { courseSteps, type Lab, type Step } from '../../catalog.ts'
 import { inLearningOrder, stepAfter } from '../../core.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
@@ -157,7 +157,7 @@ export async function watchLab(
 function fileTimes(root: string, lab: Lab): Map<string, number> {
   const times = new Map<string, number>()
   for (const folder of ['src', 'tests'].map((name) => join(root, 'labs', lab.name, name))) {
-    for (const path of listFiles(folder, true).filter((each) => !NOTE_FILE.test(each))) {
+    for (const path of listOwnFiles(folder, true).filter((each) => !NOTE_FILE.test(each))) {
       const stat = statSync(join(folder, path), { throwIfNoEntry: false })
       if (stat) times.set(join(folder, path), stat.mtimeMs)
     }

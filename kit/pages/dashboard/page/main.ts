@@ -23,11 +23,11 @@ const view = new View<Action>({
 })
 
 function show(next: ClusterView): void {
-  const { problem, marks, outages, components } = next
+  const { problem, notices = [], marks, outages, components } = next
   const lastShown = cluster ? (cluster.marks.at(-1)?.number ?? -1) : (marks.at(-1)?.number ?? 0) - 1
   cluster = next
   const text = `Nodes and pods are shown as they were. (${problem})`
-  view.showProblems(problem ? [{ title: 'The API server does not answer', text }] : [])
+  view.showProblems(problem ? [{ title: 'The API server does not answer', text }] : notices)
   view.picture.show(next)
   view.picture.showMarks(
     marks.filter(({ number }) => number > lastShown),
