@@ -23,7 +23,7 @@ const START = 'cli/start.mjs'
 const BASE_IMAGE = 'test-base:1'
 const name = `other-${process.pid}`
 let memberFlags = ['--etcd-members', '1']
-const cluster = createTestCluster(name, () => ['--nodes', '1', ...memberFlags])
+const cluster = createTestCluster(name, () => ['--nodes', '1', '--cloud', ...memberFlags])
 const small = createTestCluster(`${name}-s`)
 const npmRun = (...args: string[]) => promisify(execFile)(process.execPath, [START, ...args])
 
@@ -31,6 +31,7 @@ const npmRun = (...args: string[]) => promisify(execFile)(process.execPath, [STA
 const APP = `
   const { appendFileSync, statSync } = require('node:fs')
   require('node:http').createServer((request, response) => {
+    if (request.url === '/balanced') return response.end('balanced')
     appendFileSync('/data/visits', 'x')
     console.log('a visit')
     response.end('visit ' + statSync('/data/visits').size)
@@ -137,6 +138,14 @@ describe('a Docker engine that is somewhere else', skipWithout(process.env.CI ? 
     await expect.poll(() => cluster.kubectl('logs', 'my-app')).toBe('a visit')
     expect(await cluster.kubectl('exec', 'my-app', '--', 'cat', '/data/visits')).toBe('x')
     expect((await npmRun('doctor')).stdout).toContain('may use the engine')
+  })
+
+  it("opens a Service's load balancer at localhost of this machine", async () => {
+    await cluster.kubectl('patch', 'service', 'my-app', '-p', '{"spec":{"type":"LoadBalancer"}}')
+    await eventually(async () => {
+      const [url] = /http:\/\/localhost:\d+/.exec(await cluster.kubectl('describe', 'service', 'my-app'))!
+      expect(await (await fetch(`${url}/balanced`)).text()).toBe('balanced')
+    }, WITHIN_MS)
   })
 
   it('has logs here, shows etcd to the dashboard, and starts a killed component again', async () => {
