@@ -83,12 +83,8 @@ describe('a bare Vitest', { timeout: 0 }, () => {
 })
 
 describe('step 3.1', { timeout: 0 }, () => {
-  it('begins with one function, and offers --watch and the lessons', async () => {
-    const screen = await run('lab', '3')
-    expect(screen).toMatch(/Begin with +backoffMs\n +labs\/03-scheduler\/src\/queue\.ts:\d+/)
-    expect(screen).toContain('lab 3.1 -- --watch')
-    expect(screen).toContain('lesson scheduler')
-    expect(screen).not.toContain('retryLater')
+  it('can be done before the first task', async () => {
+    expect(await run('lab', '3.1')).toMatch(/Write next +backoffMs\n +labs\/03-scheduler\/src\/queue\.ts:\d+/)
   })
 
   it('gives hints about the next part only', async () => {

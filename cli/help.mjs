@@ -1,12 +1,14 @@
 /** The list of all commands, and the help of one. Plain JavaScript, because start.mjs needs it. */
 import { readFileSync } from 'node:fs'
+import { WAYS_IN } from '#course/ways-in.mjs'
 import { SUMMARIES } from '#loading/command-list.mjs'
 
 /**
  * @param {readonly string[]} present an edition for the classroom has fewer commands
  * @param {boolean} isPackage whether npm has installed the kit as a package
+ * @param {boolean} hasWaysIn whether the folder has the lessons and the first lab
  */
-export function listCommands(present, isPackage) {
+export function listCommands(present, isPackage, hasWaysIn) {
   /** @param {string} name */
   const typed = (name) => {
     if (isPackage) return `brain-and-muscle ${name}`
@@ -21,7 +23,8 @@ export function listCommands(present, isPackage) {
       .map(([name, summary]) => `  ${typed(name).padEnd(width)}  ${summary}`)
     return lines.length > 0 ? [[reader, ...lines].join('\n')] : []
   })
-  return [...groups, `To learn more about a command: ${typed('help')} lab`].join('\n\n')
+  const waysIn = hasWaysIn ? [WAYS_IN.join('\n')] : []
+  return [...waysIn, ...groups, `To learn more about a command: ${typed('help')} lab`].join('\n\n')
 }
 
 const HELP_WIDTH = 79

@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs'
 import modules from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { TO_LAB } from '#course/ways-in.mjs'
 import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
@@ -81,7 +82,9 @@ const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'sol
 const NOBODY_READS = 141
 
 const words = withoutSeparator(process.argv.slice(2))
-const typed = words[0] === 'help' && words[1] ? [...words.slice(1), '--help'] : words
+// `npm start` runs the command "up".
+const asked = words[1] === 'start' ? 'up' : words[1]
+const typed = words[0] === 'help' && asked ? [asked, ...words.slice(2), '--help'] : words
 const [command = '', ...args] = typed[0] === 'cluster' && typed[1] === 'up' ? typed.slice(1) : typed
 /** npm has installed this folder as a package, with all that it needs. */
 const isPackage = basename(dirname(root)) === 'node_modules'
@@ -91,7 +94,8 @@ if (renamesCommands) await import('./name-commands.mjs')
 checkNode()
 const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
 if (['', 'help', '--help', '-h'].includes(command)) {
-  console.log(listCommands(presentCommands(), isPackage))
+  const hasWaysIn = !isPackage && existsSync(join(root, 'labs', TO_LAB.folder, 'lab.yaml'))
+  console.log(listCommands(presentCommands(), isPackage, hasWaysIn))
   process.exit(0)
 }
 const kind = commands[command]

@@ -30,6 +30,6 @@ describeWith(['zsh'], 'an interactive zsh', () => {
     onTestFinished(() => rmSync(root, { recursive: true, force: true }))
     const [, block] = readFileSync(join(repositoryRoot, 'README.md'), 'utf8').split(/^```.*\n/m)
     const { stdout, stderr } = paste(block!, root)
-    expect(stdout, stderr).toContain('labs/03-scheduler/src/queue.ts')
+    expect(stdout, stderr).toContain('labs/03-scheduler/src/filters/resources.ts')
   })
 })

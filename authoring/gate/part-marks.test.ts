@@ -10,6 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { courseSteps, type Lab, quickTests, readCatalog, type Step } from '#course/catalog.ts'
+import { firstTaskIn } from '#course/core.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { awaitedPart, judgeStep, passedParts, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
 import { runPartTrials } from '#course/runner/parts/part-trials.ts'
@@ -70,7 +71,7 @@ describe.each(sampledSteps)('step $id', { timeout: 0 }, ({ lab, step }) => {
   const marked = (outcome: StepOutcome) => passedParts(outcome).map(({ symbol }) => symbol)
 
   it('gives each right part its ✔ at once, and takes none back', async () => {
-    const passing = [0]
+    const passing: number[] = []
     for (const [index, symbol] of symbols.entries()) {
       const written = symbols.slice(0, index + 1)
       const outcome = await judge(written)
@@ -78,9 +79,10 @@ describe.each(sampledSteps)('step $id', { timeout: 0 }, ({ lab, step }) => {
       else expect(outcome.status).toBe('passed')
       passing.push(outcome.tests.filter(({ called }) => called?.includes(symbol)).filter(isPassed).length)
     }
-    if (step.id !== lab.core.steps[0]) return
-    const withoutTest = symbols.filter((_, index) => passing[index + 1] === 0)
-    expect(withoutTest, 'the parts of a first step that turn no test green').toEqual([])
+    const task = firstTaskIn(lab, step)
+    if (!task) return
+    expect(symbols[0]).toBe(task.part)
+    expect(passing[0], 'the tests that the first task turns green').toBeGreaterThan(0)
   })
 
   it.each(firstMutantOfEachPart(step, symbols))('names $symbol, with the mistake $mutant.name', async (wrong) => {

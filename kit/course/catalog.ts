@@ -62,6 +62,20 @@ export interface Core {
   readonly built: string
   /** An edit of a line or two, and its effect in the running cluster. It is one paragraph, with code in backticks. */
   readonly edit?: string | undefined
+  /** A teacher's own lab may have none. */
+  readonly firstTask?: FirstTask | undefined
+}
+
+/** The function with which a lab begins. It is a part of the core's first step. */
+export interface FirstTask {
+  /** The function's name. */
+  readonly part: string
+  /** What it is for, in words that can follow "Your first task:". */
+  readonly goal: string
+  /** An estimate. */
+  readonly minutes: number
+  /** The tools with which one can watch its effect in a cluster. Undefined if only the tests show that effect. */
+  readonly clusterNeeds?: string | undefined
 }
 
 /** A sync program's copy, such as `03-scheduler 2`, is no lab. */
@@ -127,11 +141,20 @@ export function parseLab(name: string, yaml: string): Lab {
 /** A teacher's own lab.yaml may name no core. All its steps without a star are the core then. */
 function parseCore(value: unknown, steps: readonly Step[], wrong: (what: string) => Error): Core {
   const possible = steps.filter(({ star, whole }) => !star && !whole).map(({ id }) => id)
-  const { steps: ids = possible, built = '', edit } = record(value ?? {}, () => wrong('core must be a mapping'))
+  const core = record(value ?? {}, () => wrong('core must be a mapping'))
+  const { steps: ids = possible, built = '', edit } = core
   if (!Array.isArray(ids) || !ids.every((id) => possible.includes(id))) {
     throw wrong(`the steps of the core must be a list of quoted ids, out of ${possible.join(', ')}`)
   }
-  return { steps: [...ids], built: String(built).trim(), edit: edit?.toString().trim() }
+  const firstTask = core.firstTask === undefined ? undefined : parseFirstTask(core.firstTask, wrong)
+  return { steps: [...ids], built: String(built).trim(), edit: edit?.toString().trim(), firstTask }
+}
+
+function parseFirstTask(value: unknown, wrong: (what: string) => Error): FirstTask {
+  const malformed = () => wrong('firstTask must be a mapping with the strings part and goal, and the number minutes')
+  const { part, goal, minutes, clusterNeeds } = record(value, malformed)
+  if (typeof part !== 'string' || typeof goal !== 'string' || typeof minutes !== 'number') throw malformed()
+  return { part, goal, minutes, clusterNeeds: clusterNeeds?.toString() }
 }
 
 /** A teacher's own step may have a list of hints, as in released versions. Its last one is the recipe. */

@@ -3,7 +3,7 @@
 /** What each command does, by reader. */
 export const SUMMARIES = {
   Learn: {
-    lesson: 'Start here: begin or continue the lessons.',
+    lesson: 'Begin or continue the lessons.',
     finale: 'Run the shop on your components, with real containers.',
     lab: 'Show your progress, or test a lab or a step.',
     guide: 'Read a guide, or open the course in your browser.',

@@ -2,6 +2,10 @@ number: 1
 title: etcd with Raft
 core:
   steps: ["1.1", "1.2", "1.3", "1.9"]
+  firstTask:
+    part: tallyVotes
+    goal: decide whether a candidate has won an election
+    minutes: 15
   built: >-
     You have built the heart of Raft. Your members elect at most one leader in a term, and agree on one log although
     messages are lost or late. No election undoes a write that they have confirmed, and no read gets old data.
@@ -15,8 +19,18 @@ steps:
     points: 10
     hours: 4.5
     files: [raft/election.ts]
+    order: [tallyVotes, isUpToDate, decideVote, becomeFollower, becomeCandidate, handleVoteRequest]
     tests: [tests/step-1-elections.test.ts, tests/scenarios-step-1-elections.test.ts]
     hints:
+      tallyVotes:
+        question: >-
+          Go through `voters`, and not through `votes`. How many votes are a majority of five? And of four?
+        plan: >-
+          Count the voters that have said yes, and those that have said no. The election is lost when the others, all
+          together, are no majority.
+        recipe: >-
+          Count `true` and `false` among `voters`. The election is won at `floor(n / 2) + 1` votes, and lost when so
+          many have refused that this number is no longer possible.
       isUpToDate:
         question: >-
           One log is long, and ends in an old term. The other is short, and ends in a new term. Which of the two
@@ -35,15 +49,6 @@ steps:
         recipe: >-
           Return false for an older term. In a newer term every vote is free, and in the same one only if `votedFor`
           is null or the candidate itself. If the vote is free, ask `isUpToDate`.
-      tallyVotes:
-        question: >-
-          Go through `voters`, and not through `votes`. How many votes are a majority of five? And of four?
-        plan: >-
-          Count the voters that have said yes, and those that have said no. The election is lost when the others, all
-          together, are no majority.
-        recipe: >-
-          Count `true` and `false` among `voters`. The election is won at `floor(n / 2) + 1` votes, and lost when so
-          many have refused that this number is no longer possible.
       becomeFollower:
         question: >-
           The given `resetRole` clears all that belongs to a role. What remains for you is the term, the vote, the
@@ -731,5 +736,5 @@ steps:
         question: >-
           Find the first answer in the timeline that cannot be right. Which of the invariants does it break?
         plan: >-
-          This stage has no new rule. Look for a shortcut that the earlier scenes have let pass: an answer that does not
+          This stage has no new rule. Look for a shortcut that the earlier tests have let pass: an answer that does not
           come from an applied entry, or a list that does not wait for its index.

@@ -2,6 +2,10 @@ number: 2
 title: API server
 core:
   steps: ["2.1", "2.3", "2.7", "2.9"]
+  firstTask:
+    part: resourceVerb
+    goal: tell what a request wants to do
+    minutes: 10
   built: >-
     You have built the heart of an API server. It finds the object that a path names, loses no update, keeps each
     watcher's cache correct, and removes a deleted object only when nothing holds it any more.

@@ -1,7 +1,12 @@
 number: 3
 title: Scheduler
 core:
-  steps: ["3.1", "3.2", "3.3", "3.7"]
+  steps: ["3.3", "3.2", "3.1", "3.7"]
+  firstTask:
+    part: fitsResources
+    goal: keep a pod off a node that cannot run it
+    minutes: 30
+    clusterNeeds: kubectl
   built: >-
     You have built the heart of a scheduler. Its queue misses no change in the cluster, its cache never promises the
     same room twice, and its cycle picks one of the best nodes on which the pod fits.

@@ -1,7 +1,12 @@
 number: 4
 title: Controllers
 core:
-  steps: ["4.2", "4.3", "4.6"]
+  steps: ["4.3", "4.2", "4.6"]
+  firstTask:
+    part: claim
+    goal: keep one app from taking over another
+    minutes: 30
+    clusterNeeds: kubectl
   built: >-
     You have built controllers that heal a cluster. Their queue loses no change. They keep the right number of pods
     although their cache lags, and notice a dead node without trusting its clock.

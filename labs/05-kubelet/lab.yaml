@@ -2,12 +2,17 @@ number: 5
 title: Kubelet
 core:
   steps: ["5.4", "5.2", "5.5"]
+  firstTask:
+    part: decideStart
+    goal: restart a crashed container on time
+    minutes: 30
+    clusterNeeds: kubectl
   built: >-
     You have built the decisions of a kubelet. It compares each pod with what really runs, so it can be killed at any
     moment. It restarts a crashing container less and less often, and notices a container's end even if nobody saw it.
   edit: >-
-    See what the back-off prevents. Type `kubectl run crash --image=brain-and-muscle/shop:3`. This version exits at
-    once, and `kubectl get pods` soon shows CrashLoopBackOff. Now add `return 0` as the first line of `remainingMs`,
+    See what the back-off prevents. Type `kubectl run broken --image=brain-and-muscle/shop:1 --command -- false`. This
+    container exits at once, and `kubectl get pods` soon shows CrashLoopBackOff. Now add `return 0` as the first line of `remainingMs`,
     and save. The number of restarts rises every second or two. Remove the line, and the kubelet waits again.
 steps:
   - id: "5.1"
@@ -124,9 +129,21 @@ steps:
     points: 10
     hours: 3
     files: [backoff.ts]
-    order: [Backoff.next, Backoff.remainingMs, decideStart]
+    order: [decideStart, Backoff.next, Backoff.remainingMs]
     tests: [tests/step-4-backoff.test.ts]
     hints:
+      decideStart:
+        question: >-
+          The kubelet asks again and again while a container waits. At which of these calls may the delay change? And
+          what tells two containers apart?
+        plan: >-
+          A first start does not touch the back-off. Any other start must wait for the rest of its delay. Only when
+          the container really starts, set the next delay. The key consists of the pod's uid, the container's name and
+          its hash, with slashes between them.
+        recipe: >-
+          Start if `lastFinishedMs` is undefined. The key is `${podUid}/${containerName}/${containerHash}`. Ask
+          `remainingMs(key, lastFinishedMs, nowMs)`. If it is 0, call `next` with the same arguments, and start.
+          Otherwise, it is `retryAfterMs`, and the message has `formatDuration(backoff.pauseMs(key))`.
       Backoff.next:
         question: >-
           You get two times. Which one ends the last run, and which one begins the next run?
@@ -148,18 +165,6 @@ steps:
         recipe: >-
           Return 0 if the key has no entry, or if `sinceMs - entry.updatedMs > FORGIVEN_AFTER_MS`. Otherwise, return
           `Math.max(0, sinceMs + entry.pauseMs - nowMs)`.
-      decideStart:
-        question: >-
-          The kubelet asks again and again while a container waits. At which of these calls may the delay change? And
-          what tells two containers apart?
-        plan: >-
-          A first start does not touch the back-off. Any other start must wait for the rest of its delay. Only when
-          the container really starts, set the next delay. The key consists of the pod's uid, the container's name and
-          its hash, with slashes between them.
-        recipe: >-
-          Start if `lastFinishedMs` is undefined. The key is `${podUid}/${containerName}/${containerHash}`. Ask
-          `remainingMs(key, lastFinishedMs, nowMs)`. If it is 0, call `next` with the same arguments, and start.
-          Otherwise, it is `retryAfterMs`, and the message has `formatDuration(backoff.pauseMs(key))`.
   - id: "5.5"
     title: Pod lifecycle event generator (PLEG)
     points: 10

@@ -2,11 +2,17 @@ number: 6
 title: kube-proxy
 core:
   steps: ["6.2", "6.3", "6.4", "6.6"]
+  firstTask:
+    part: balancingRules
+    goal: spread connections evenly over three pods
+    minutes: 30
+    clusterNeeds: Docker, kubectl
   built: >-
     You have built the rules of a kube-proxy. They give a Service an address that no machine has, let clients in from
     outside, and keep a client with one pod. They change while traffic flows, and no packet sees half of a change.
   edit: >-
-    Send all customers to one pod. Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Repeat `kubectl
+    Send all customers to one pod. This needs Docker, because simulated pods send no packets.
+    Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Repeat `kubectl
     exec deploy/shop -- wget -qO- http://shop`, and different pods answer. Now add `endpoints = endpoints.slice(0, 1)`
     as the first line of `balancingRules`, and save. From then on, the same pod always answers. Remove the line
     afterwards.
@@ -43,8 +49,19 @@ steps:
     points: 20
     hours: 3.5
     files: [cluster-ip.ts]
+    order: [balancingRules, clusterIPRules, endpointRules, masqueradeRules]
     tests: [tests/step-2-cluster-ip.test.ts]
     hints:
+      balancingRules:
+        question: >-
+          Take three endpoints. The first rule must apply to one connection in three. Two thirds get past it: which
+          share of those belongs to the second endpoint?
+        plan: >-
+          Write one rule for each endpoint. A rule sees only what the rules before it have left, and must take an equal
+          share of that: its chance depends on how many endpoints are left. The last rule takes all the rest.
+        recipe: >-
+          Map the endpoints to `<chance> -j <endpointChain(service, endpoint)>`. At position i of n, counted from 0, the
+          chance is `withProbability(1 / (n - i))`. The last rule needs none. Return `{ nat: { [chain]: rules } }`.
       clusterIPRules:
         question: >-
           Two things happen to a packet for the cluster IP: a jump, and for some clients a mark. Which match tells these
@@ -56,16 +73,6 @@ steps:
         recipe: >-
           Get the match from `toAddress(service.clusterIP, service, 'cluster IP')`. In KUBE-SERVICES, write `<match> -j
           <chain>`. In `chain`, write `! -s <clusterCidr> <match> -j KUBE-MARK-MASQ`.
-      balancingRules:
-        question: >-
-          Take three endpoints. The first rule must apply to one connection in three. Two thirds get past it: which
-          share of those belongs to the second endpoint?
-        plan: >-
-          Write one rule for each endpoint. A rule sees only what the rules before it have left, and must take an equal
-          share of that: its chance depends on how many endpoints are left. The last rule takes all the rest.
-        recipe: >-
-          Map the endpoints to `<chance> -j <endpointChain(service, endpoint)>`. At position i of n, counted from 0, the
-          chance is `withProbability(1 / (n - i))`. The last rule needs none. Return `{ nat: { [chain]: rules } }`.
       endpointRules:
         question: >-
           DNAT ends the packet's way through the table. So which of your rules must come first? And which match tells

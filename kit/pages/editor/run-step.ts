@@ -18,11 +18,13 @@ import {
   type StepStatus,
   type TestFailure,
 } from '#course/runner/outcomes/outcome.ts'
+import { isFirstTaskDone, tryFirstTask } from '#course/runner/parts/first-task.ts'
 import type { LabCode } from '#course/runner/parts/judged-code.ts'
 import { describeOtherFault, explainOtherFault } from '#course/runner/parts/other-fault.ts'
 import { findByTrials, findWithoutTrials, type Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import { type Block, failureBlocks, findingRows, passingBlocks } from '#course/runner/reports/failure-report.ts'
+import { milestoneBlocks } from '#course/runner/reports/first-task-report.ts'
 import { summary } from '#course/runner/reports/lab-report.ts'
 import { type RunTests, reachVerdicts } from '#course/runner/verdict/verdict.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
@@ -120,7 +122,10 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
     return withOtherFault(describe(second), first, await explainOtherFault(code, step.id, first, passes))
   }
 
-  const outcome = await withAllTests(withSyntaxError(verdict!.outcome), host)
+  const judged = withSyntaxError(verdict!.outcome)
+  const tried =
+    solutions && (await tryFirstTask(judged, code, ({ tests }, trial) => runTrial(toRun, tests, trial, host)))
+  const outcome = await withAllTests(tried ?? judged, host)
   host.listen(async ({ solutions: ours, shown, harm }: StepToExamine): Promise<ExaminedStep> => {
     const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown], harm }
     const run = (trial: Trial) => runTrial(toRun, quickTests(step), trial, host)
@@ -182,7 +187,7 @@ function describeStep(outcome: StepOutcome): JudgedStep {
   const shown = status === 'wrong' || status === 'passed' ? Math.max(0, outcome.tests.indexOf(firstToShow!)) : undefined
   // All of them come from `runTests`.
   const tests = outcome.tests.map((test) => judgeTest(outcome, test as NamedTest, WIDTH))
-  return { status, summary: summary(outcome), tests, shown, ...describeParts(outcome) }
+  return { status, tests, shown, ...describeParts(outcome) }
 }
 
 function withOtherFault(judged: JudgedStep, first: StepOutcome, otherFault: string): JudgedStep {
@@ -206,12 +211,19 @@ function codeOf({ lab, tasks, files, stubs }: StepToRun, solutions: Texts, host:
   return { lab, tasks, edited, read, prepare: withWatchedLoops }
 }
 
-function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passedParts' | 'fault'> {
+function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'summary' | 'report' | 'passedParts' | 'fault'> {
   return {
-    report: outcome.status === 'passed' ? [] : failureBlocks(outcome, createPaint(true), WIDTH),
+    summary: summary(outcome),
+    report: reportOf(outcome),
     passedParts: passedParts(outcome).map(({ symbol }) => symbol),
     fault: faultOf(outcome),
   }
+}
+
+function reportOf(outcome: StepOutcome): Block[] {
+  if (outcome.status === 'passed') return []
+  const paint = createPaint(true)
+  return isFirstTaskDone(outcome) ? milestoneBlocks(outcome, paint, WIDTH, []) : failureBlocks(outcome, paint, WIDTH)
 }
 
 function runTrial({ lab, step, files }: StepToRun, tests: readonly string[], { texts, titles }: Trial, host: Host) {

@@ -36,6 +36,7 @@ ${clusterOfLabs(labs)}
 <h2>Watch your code in a real cluster</h2>
 <p>With <a href="browser.html#your-work">your work in the kit</a> on your machine, <code>${startCommand(lab)}</code> runs
 it in a real cluster, and <a href="own-code.html">loads each file that you save</a>.
+It needs kubectl, and either Docker or the flag <code>--runtime fake</code>, which simulates the containers.
 Type all other commands in a second terminal, after the line with <code>KUBECONFIG</code> that the start prints.</p>
 <p>${escapeHtml(lab.core.edit ?? '').replace(/`([^`]+)`/g, '<code>$1</code>')}</p>
 <p>${linkToExperiment(lastStep)}</p>

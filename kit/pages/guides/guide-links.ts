@@ -56,7 +56,7 @@ export function linkPages(
 /** A room returns to the workshop's plan after each exercise, so the plan opens other pages in a new tab. */
 function pointTo(link: Token, address: string, { source, file }: GuidePage): void {
   link.attrs = [['href', address]]
-  if (source === 'docs/workshop.md' && !address.startsWith(file)) link.attrSet('target', '_blank')
+  if (source.startsWith('docs/workshop') && !address.startsWith(file)) link.attrSet('target', '_blank')
 }
 
 /** These two manuals list commands for a terminal. On the site, an invitation leads to where one can begin at once. */

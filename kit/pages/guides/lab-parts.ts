@@ -10,8 +10,17 @@
  */
 
 import type { Lab, Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, isInCore, labAfter, timeOf, wholeComponentOf } from '#course/core.ts'
+import {
+  coreSteps,
+  firstTaskSentence,
+  inLearningOrder,
+  isInCore,
+  labAfter,
+  timeOf,
+  wholeComponentOf,
+} from '#course/core.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
+import { TO_LESSONS } from '#course/ways-in.mjs'
 import { openingPage } from '../course-data/chapter-data.ts'
 import { escapeHtml } from '../escape-html.ts'
 
@@ -63,6 +72,7 @@ function stepItem(lab: Lab, step: Step): string {
 /** @param offer HTML for those who have not finished the core */
 function coreCard(lab: Lab, labs: readonly Lab[], offer: string): string {
   const [firstId] = lab.core.steps
+  const { firstTask } = lab.core
   const time = timeOf(coreSteps(lab))
   const whole = wholeComponentOf(lab)
   const next = labAfter(labs, lab)
@@ -74,8 +84,9 @@ function coreCard(lab: Lab, labs: readonly Lab[], offer: string): string {
 <span class="if-finished">You have finished the core of lab ${lab.number}</span>
 <span class="count"></span></h2>
 <div class="unless-finished">
-<p>These steps hold the lab's big ideas.${time && ` We estimate ${time} for them.`}</p>
+${firstTask ? `<p class="unless-begun">${escapeHtml(firstTaskSentence(firstTask))}.</p>` : ''}
 <p><a class="begin" href="lab-${firstId}.html">Start with step ${firstId}</a></p>
+<p>These steps hold the lab's big ideas.${time && ` We estimate ${time} for all of them.`}</p>
 </div>
 <div class="if-finished">
 <p>${escapeHtml(lab.core.built)} <a href="${endingPage(lab)}">The end of the core</a> leads to an experiment with your code.</p>
@@ -94,5 +105,5 @@ function blankFileOffer({ id, title }: Step): string {
 function linkToLessons(chapter: Chapter | undefined): string {
   if (!chapter) return ''
   const link = `<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>`
-  return `<p>Is this component new to you? Begin with the lessons of the chapter ${link}.</p>\n`
+  return `<p>${TO_LESSONS.words} of the chapter ${link}.</p>\n`
 }

@@ -24,7 +24,7 @@ export type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
 /** The commands of other pages are about a cluster on the reader's machine. */
 const RUNS_IN_PAGE = /^labs\/\d.*\/README\.md$/
 /** Under these headings, a guide's commands run on a cluster with the learner's code. */
-const ABOUT_OWN_CODE = /^(Check your work|Your .* in a cluster)$/
+const ABOUT_OWN_CODE = /^(Your first task: .*|Check your work|Your .* in a cluster)$/
 /** An experiment is for a real cluster, so its commands stay as they are written. It is the last section of its step. */
 const EXPERIMENT = /^### Experiment: .*\n/m
 

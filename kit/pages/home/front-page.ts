@@ -1,11 +1,13 @@
 /**
- * The front page: what it is about, a button to build and one to read, a living cluster, a puzzle from the book, and the
+ * The front page: what it is about, the two ways in, a living cluster, a puzzle from the book, and the
  * way: lessons, cores, and doors to all else.
  */
 import type { Lab } from '#course/catalog.ts'
+import { inSuggestedOrder } from '#course/core.ts'
 import { LAST_PART } from '#course/guides/reading-path.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { timeOfChapters } from '#course/lessons/stops.ts'
+import { TO_LAB, TO_LESSONS } from '#course/ways-in.mjs'
 import { type Book, readingPage, readingTime } from '../book/book.ts'
 import { lessonPage, openingPage } from '../course-data/chapter-data.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -18,7 +20,7 @@ const DOORS = [
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['workshop.html', 'Teachers', 'Teach it: a workshop of 90 minutes to two days, or a term with grades.'],
 ] as const
-const SHORTCUT = `<p class="shortcut">Already using Kubernetes? <a href="${readingPage(LAST_PART.id)}">${LAST_PART.title}</a>
+const SHORTCUT = `<p class="shortcut">Its last part, <a href="${readingPage(LAST_PART.id)}">${LAST_PART.title}</a>,
 lets you try probes, releases, autoscaling, drains and Jobs.</p>`
 
 /** @param hasPage an edition for the classroom lacks some pages */
@@ -30,6 +32,7 @@ export function frontPage(
   hasPage: (file: string) => boolean,
 ): string {
   const first = chapters[0]?.lessons[0]
+  const firstLab = labs.find(({ name }) => name === TO_LAB.folder)
   const doors = DOORS.filter(([link]) => hasPage(link.split('#')[0]!)).map(
     ([link, title, text]) => `<li><a href="${link}"><b>${title}</b> <span>${text}</span></a></li>`,
   )
@@ -40,11 +43,12 @@ export function frontPage(
 <p class="lead">Kubernetes keeps your programs running on a group of machines. Begin to build it with one line of code, and
 run a shop on it a quarter of an hour later. Or simply read how it works inside.</p>
 <div class="ways-in">
-<p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start building</a>
-<span class="notes">In your browser, in TypeScript. No installation, no account.</span></p>
-<p><a class="begin" data-continue-reading href="${book.path[0]!.file}">Read the book</a>
-<span class="notes">About ${readingTime(book.path)}, with no code to write.</span></p>
+<p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start the lessons</a>
+<span class="notes">${TO_LESSONS.words}.</span></p>
+${firstLab ? wayToLab(firstLab) : ''}
 </div>
+<p class="shortcut">You write TypeScript in your browser, with no installation and no account. Do you only want to read?
+<a data-continue-reading href="${book.path[0]!.file}">Read the book</a>, in about ${readingTime(book.path)}.</p>
 ${hasPage(readingPage(LAST_PART.id)) ? SHORTCUT : ''}
 </div>
 ${livingClusterMarkup(chapters)}
@@ -52,10 +56,15 @@ ${livingClusterMarkup(chapters)}
 ${puzzleHtml}
 ${chapters.length > 0 ? chapterCards(chapters) : ''}
 <h2>${chapters.length > 0 ? 'Then: the' : 'The'} core of each lab <small>the big ideas of each real component, and our estimate of the time to write them</small></h2>
-<ul class="cards">${labs.map(labCard).join('\n')}</ul>
+<ul class="cards">${inSuggestedOrder(labs).map(labCard).join('\n')}</ul>
 <h2>After that: whatever you like</h2>
 <ul class="cards doors">${doors.join('\n')}</ul>
 </div>`
+}
+
+function wayToLab({ number, core }: Lab): string {
+  return `<p><a class="begin" id="start-lab" href="lab-${core.steps[0]}.html">Start lab ${number}</a>
+<span class="notes">${TO_LAB.words}.</span></p>`
 }
 
 function chapterCards(chapters: readonly Chapter[]): string {

@@ -4,9 +4,10 @@
  */
 
 import type { Lab } from '#course/catalog.ts'
-import { coreSteps, timeOf } from '#course/core.ts'
+import { coreSteps, inSuggestedOrder, timeOf } from '#course/core.ts'
 import { type Chapter, PART_NAMES } from '#course/lessons/lesson.ts'
 import { stopsOf, timeOfChapters } from '#course/lessons/stops.ts'
+import { TO_LAB, TO_LESSONS } from '#course/ways-in.mjs'
 import { lessonPage, openingPage, partEndingPage } from '../course-data/chapter-data.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { stepLists } from '../guides/lab-parts.ts'
@@ -20,10 +21,12 @@ export function mapPage(
   const incidentLinks = incidents.map(
     ({ file, title, incident }) => `<li><a href="${file}" data-incident="${incident}">${escapeHtml(title)}</a></li>`,
   )
+  const hasFirstLab = labs.some(({ name }) => name === TO_LAB.folder)
+  const waysIn = hasFirstLab ? [`${TO_LESSONS.words}.`, `${TO_LAB.words}.`] : []
   return `<div class="map">
 <h1>The map</h1>
-<p>Take the lessons first, then the core of each lab, and then whatever you like. You can open anything at any time. All
-times are estimates.</p>
+<p>${waysIn.join(' ')} Then do the core of each lab, in the order below. You can open anything at any time. All times are
+estimates.</p>
 <p>You can also follow the labs without writing code. <a href="read.html" data-continue-reading>Read the book</a></p>
 <section id="lessons" data-counts="lessons">
 <h2>First: the lessons <span class="count"></span></h2>
@@ -32,7 +35,7 @@ times are estimates.</p>
 <section id="labs" data-counts="points">
 <h2>Then: the cores of the labs</h2>
 <p>Each lab also has extensions, for later. All steps together: <span class="count"></span></p>
-<div class="way">${labs.map(labGroup).join('\n')}</div>
+<div class="way">${inSuggestedOrder(labs).map(labGroup).join('\n')}</div>
 </section>
 <section id="incidents" data-counts="incidents">
 <h2>Whenever you like: incidents <span class="count"></span></h2>

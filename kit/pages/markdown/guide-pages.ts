@@ -46,6 +46,7 @@ const AFTER_LABS = {
   Incidents: docs('incidents'),
   Teach: docs(
     'workshop',
+    'workshop-labs',
     'teaching',
     'likely-mistakes',
     'editions',

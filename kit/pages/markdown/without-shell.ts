@@ -16,13 +16,18 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/In a second terminal, (create|run)/g, 'Then $1'],
   [/Run (`npm start -- --mine \d`):/g, 'In $1,'],
 ]
+/** A passage about a cluster on the learner's machine. The groups are what a page says in its place, and the passage. */
+const WITH_KIT = /^<!-- with the kit(?:: (.+))? -->$([\s\S]*?)^<!-- \/with the kit -->$/gm
+const KIT_FOLD = '<details class="with-kit"><summary>With the kit on your machine</summary>'
 /** The programs that a page's terminal lacks. */
 const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|LAB_MINE=1|SEED=\d+) /
 
 /** @param step the id of the page's step */
 export function withoutShellPhrases(markdown: string, step: string | undefined): string {
   if (step === undefined) return withKitFolded(markdown)
-  return unseenSteps[step] ? markdown : PHRASES.reduce((text, [words, other]) => text.replace(words, other), markdown)
+  if (unseenSteps[step]) return markdown
+  const folded = markdown.replace(WITH_KIT, `$1\n\n${KIT_FOLD}$2</details>`)
+  return PHRASES.reduce((text, [words, other]) => text.replace(words, other), folded)
 }
 
 /** A lab's first page tells how to begin in a shell. These paragraphs move to the end of their section, folded. */
@@ -30,9 +35,8 @@ function withKitFolded(markdown: string): string {
   return markdown.replace(/^## Before you begin\n[\s\S]*/m, (section) => {
     const paragraphs = section.split('\n\n')
     const isAboutKit = (paragraph: string) => /`np[mx] /.test(paragraph)
-    const folded = ['<details class="with-kit"><summary>With the kit on your machine</summary>']
     const others = paragraphs.filter((paragraph) => !isAboutKit(paragraph))
-    return [...others, ...folded, ...paragraphs.filter(isAboutKit), '</details>'].join('\n\n')
+    return [...others, KIT_FOLD, ...paragraphs.filter(isAboutKit), '</details>'].join('\n\n')
   })
 }
 

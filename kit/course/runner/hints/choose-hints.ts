@@ -6,6 +6,7 @@
  */
 import type { Lab, Step } from '../../catalog.ts'
 import type { Part } from '../outcomes/outcome.ts'
+import { nextPart } from '../parts/written-parts.ts'
 
 /** In the order in which they are shown. */
 export const LEVELS = { question: 'A question', plan: 'The plan', recipe: 'Nearly the code' } as const
@@ -29,7 +30,7 @@ export function choosePart(step: Step, parts: readonly Part[], fault: string | n
   if (parts.length === 1 && !fault) return parts[0]!.symbol
   if (fault === null && parts.some(({ written }) => written)) return undefined
   const isReset = parts.some(({ symbol, written }) => symbol === fault && !written)
-  return fault && !isReset ? fault : parts.find(({ written }) => !written)?.symbol
+  return fault && !isReset ? fault : nextPart(parts)?.symbol
 }
 
 export function hintsOf(lab: Lab, asked: Step, symbol: string): Hints {

@@ -7,10 +7,12 @@ import { type Lab, quickTests, type Step } from '../../catalog.ts'
 import type { Fault, Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
+import { tryFirstTask } from './first-task.ts'
 import type { LabCode } from './judged-code.ts'
 import { editedFiles, readLabParts, tasksOf } from './parts.ts'
 import { readForTrial } from './solution-files.ts'
 import { findByTrials, findWithoutTrials, type Trial } from './trials.ts'
+import { writtenFirstTask } from './written-parts.ts'
 
 /** Undefined if there is nothing to find out. */
 export async function runPartTrials(
@@ -27,6 +29,17 @@ export async function runPartTrials(
   const run = (trial: Trial) => runTrial(runner, { ...step, tests: quickTests(step) }, trial, events)
   const place = { ...readLabCode(root, lab), labParts: readLabParts(root, lab), run }
   return keepingTrace(root, outcome, () => findByTrials(outcome, place))
+}
+
+export async function runFirstTaskTrial(
+  root: string,
+  runner: LabRunner,
+  outcome: StepOutcome,
+  { silent }: Pick<RunEvents, 'silent'> = {},
+): Promise<StepOutcome> {
+  if (IS_DEBUGGED || !writtenFirstTask(outcome)) return outcome
+  const events = silent ? { silent } : {}
+  return tryFirstTask(outcome, readLabCode(root, outcome.lab), (step, trial) => runTrial(runner, step, trial, events))
 }
 
 export function readLabCode(root: string, lab: Lab): LabCode {

@@ -1,8 +1,10 @@
 /** Which parts are written: read from the text of the learner's files, so it cannot lie. */
+import { ownerOf } from '#loading/stand-ins.ts'
 import { findStubCalls, type StubCall, textAround } from '#loading/stub-calls.ts'
 import type { Lab, Step } from '../../catalog.ts'
+import { firstTaskIn } from '../../core.ts'
 import type { Task } from '../../stubs/generate-stub.ts'
-import type { Part } from '../outcomes/outcome.ts'
+import type { Part, StepOutcome } from '../outcomes/outcome.ts'
 
 export type LabPart = Part & { readonly step: string }
 
@@ -24,6 +26,19 @@ export function partsOfStep(all: readonly LabPart[], lab: Lab, step: Step): Part
   const place = ({ symbol, file }: Part) =>
     step.order?.indexOf(symbol) ?? step.files.findIndex((path) => file === `labs/${lab.name}/src/${path}`)
   return all.filter((part) => part.step === step.id).sort((a, b) => place(a) - place(b))
+}
+
+/** The part to write next. A class that is begun is finished first, because it runs only as a whole. */
+export function nextPart(parts: readonly Part[]): Part | undefined {
+  const unwritten = parts.filter(({ written }) => !written)
+  const begun = new Set(parts.filter(({ written }) => written).map(({ symbol }) => ownerOf(symbol)))
+  return unwritten.find(({ symbol }) => begun.has(ownerOf(symbol))) ?? unwritten[0]
+}
+
+/** The part of the first task, if the learner has written it and has begun no other part of its step. */
+export function writtenFirstTask({ lab, step, parts }: Pick<StepOutcome, 'lab' | 'step' | 'parts'>): Part | undefined {
+  const [part, ...others] = parts.filter(({ written, hasLeftoverThrow }) => written || hasLeftoverThrow)
+  return part?.written && others.length === 0 && part.symbol === firstTaskIn(lab, step)?.part ? part : undefined
 }
 
 type Progress = Pick<Part, 'written' | 'line' | 'hasLeftoverThrow' | 'isFileMissing'>

@@ -2,21 +2,21 @@
 
 import { counted } from '#kit/counted.ts'
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
-import { timeOf } from '../../core.ts'
+import { FIRST_TASK_DONE, timeOf } from '../../core.ts'
 import { indent, printable, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { Figure } from '../demos/figure.ts'
 import { figureLines } from '../demos/figure-lines.ts'
 import { WITH_YOUR_CODE, warningAbout } from '../demos/harm.ts'
 import { lacksFile, mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
+import { isFirstTaskDone } from '../parts/first-task.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
-import type { Row } from './difference.ts'
 import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows } from './failure-report.ts'
 import { printedLines } from './printed-output.ts'
-import { testFilesRow, testRows } from './test-rows.ts'
+import { testRows } from './test-rows.ts'
 
 /** Below a list of steps. */
-export const STAR = '★ means advanced. All times are estimates.'
+export const STAR = '★ means advanced.'
 
 export function labHeading(lab: Lab, paint: Paint): string {
   return `  ${paint.strong(`Lab ${lab.number} · ${lab.title}`)}`
@@ -51,22 +51,6 @@ export function stepsInBrief(lab: Lab, outcomes: readonly StepOutcome[], paint: 
   if (groups.length === 1) return []
   const line = groups.join('   ')
   return [...indent(visibleWidth(line) <= width - 4 ? [line] : groups, 2), '']
-}
-
-/** What a newcomer sees: one thing to do, in the place of all that there is to write. */
-export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: number, watching: boolean): string[] {
-  const { step, parts } = outcome
-  const { symbol, task, file, line } = parts[0]!
-  const watch = `${paint.link(`npm run lab ${step.id} -- --watch`)}   runs the tests at each save`
-  const hint = watching ? '' : `${paint.link(`npm run hint ${step.id}`)}, or `
-  const list: Row[] = [
-    ['Begin with', [paint.strong(symbol), paint.link(`${file}:${line}`)]],
-    ['', `${task}. The comment above it says what it must do.`],
-    testFilesRow(outcome, paint),
-    ['Then', watching ? 'Save the file, and the tests run.' : [watch]],
-    ['If stuck', [`${hint}the guide: ${paint.link(`npm run guide ${step.id}`)}`]],
-  ]
-  return [outcomeLine(outcome, summary(outcome), paint, width), '', ...indent(rows(list, paint, width - 8), 6)]
 }
 
 export interface ReportOptions {
@@ -195,6 +179,7 @@ export function summary(outcome: StepOutcome): string {
     case 'broken':
       return outcome.problem?.loop ? 'does not end' : 'does not run'
     case 'begun':
+      if (isFirstTaskDone(outcome)) return FIRST_TASK_DONE
       return outcome.parts.length > 0
         ? `${outcome.parts.filter((part) => part.written).length} of ${outcome.parts.length} parts written`
         : 'begun'

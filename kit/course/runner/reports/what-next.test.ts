@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
-import { endOfCore, endOfStep, startOfLab } from './what-next.ts'
+import { endOfCore, endOfStep, restOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
 const labs = readCatalog()
@@ -10,8 +10,8 @@ const labs = readCatalog()
 describe.each(labs)('lab $number', (lab) => {
   const core = coreSteps(lab)
 
-  it('names its core and the time at its start, and offers the whole component', () => {
-    const text = startOfLab(lab, paint).join('\n')
+  it('names its core and the time after its first task, and offers the whole component', () => {
+    const text = restOfLab(lab, paint).join('\n')
     expect(text).toMatch(new RegExp(`${lab.core.steps.join(', ')}. We estimate about [\\d.]+ hours`))
     expect(text).toContain(`npm run lab ${wholeComponentOf(lab)!.id} `)
   })
@@ -28,7 +28,7 @@ describe.each(labs)('lab $number', (lab) => {
     const text = lines.join(' ')
     expect(text).toContain(lab.core.built)
     expect(text).toContain(`npm start -- --mine ${lab.number}`)
-    expect(text.includes(`npm run lab ${lab.number + 1}`)).toBe(lab !== labs.at(-1))
+    expect(/Next +npm run lab (\d)/.exec(text)?.[1]).toBe({ 3: '4', 4: '5', 5: '6', 6: '2', 2: '1' }[lab.number])
     expect(text).toContain('other steps')
     expect(lines.filter((line) => line.length > 78)).toEqual([])
   })

@@ -1,4 +1,4 @@
-/** What lies ahead: at the start of a lab, and after a step, a core or a lab that passes. */
+/** What lies ahead: after a lab's first task, and after a step, a core or a lab that passes. */
 import type { Lab, Step } from '../../catalog.ts'
 import { coreSteps, isInCore, startCommand, stepAfter, timeOf, wholeComponentOf } from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
@@ -6,7 +6,7 @@ import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { STAR, scoreOf } from './lab-report.ts'
 
-export function startOfLab(lab: Lab, paint: Paint): string[] {
+export function restOfLab(lab: Lab, paint: Paint): string[] {
   const time = timeOf(coreSteps(lab))
   const whole = wholeComponentOf(lab)
   return [
@@ -17,13 +17,13 @@ export function startOfLab(lab: Lab, paint: Paint): string[] {
 
 export function endOfCore(lab: Lab, next: Lab | undefined, paint: Paint, width: number): string[] {
   const offer = (label: string, command: string, text: string) =>
-    `${paint.quiet(label.padEnd(8))}${padEnd(paint.link(command), 23)}${text}`
+    `${paint.quiet(label.padEnd(8))}${padEnd(paint.link(command), 22)} ${text}`
   const length = lab.steps.length - lab.core.steps.length
   return [
     paint.good(`You have finished the core of lab ${lab.number}.`),
     ...(lab.core.built ? wrap(lab.core.built, width) : []),
     '',
-    offer('Run it', startCommand(lab), 'a real cluster with your code'),
+    offer('Run it', startCommand(lab), 'a real cluster; needs Docker and kubectl'),
     offer('Try it', `npm run guide ${lab.core.steps.at(-1)}`, 'ends with an experiment for that cluster'),
     ...(next ? [offer('Next', `npm run lab ${next.number}`, next.title)] : []),
     ...(length > 0 ? [offer(next ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${length} other steps`)] : []),

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
+import { WAYS_IN } from '../../ways-in.mjs'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { nextStep, printOverview } from './overview.ts'
 
@@ -30,9 +31,10 @@ describe('the next command in the overview', () => {
     ],
     [
       'the lab after one that is finished but for its extensions',
-      [outcomesOf(1, 'passed', 'not begun'), outcomesOf(2, 'not begun', 'not begun')],
-      '2.1',
+      [outcomesOf(3, 'passed', 'not begun'), outcomesOf(4, 'not begun', 'not begun')],
+      '4.1',
     ],
+    ['a step that is begun, and not the one before it', [outcomesOf(3, 'not begun', 'begun', 'not begun')], '3.2'],
     ['nothing, when every step passes', [outcomesOf(1, 'passed', 'passed')], undefined],
   ])('%s', (_, labs, expected) => {
     expect(nextStep(labs.flat())?.step.id).toBe(expected)
@@ -55,11 +57,13 @@ describe('the overview', () => {
     return stripAnsi(text)
   }
 
-  it('fits on a screen for a newcomer, points to the lessons, and names the encore', () => {
+  it('fits on a screen for a newcomer, with the labs in our order, and the two ways in', () => {
     const text = overviewWith()
     expect(text.split('\n').length).toBeLessThan(24)
-    expect(text).toMatch(/Start +npm run lesson/)
-    expect(text).toMatch(/Encore +npm run lab 4\.20 +0 of 15 points/)
+    expect(text.match(/(?<=Lab )\d/g)?.join('')).toBe('345621')
+    for (const way of WAYS_IN) expect(text).toContain(way)
+    expect(text).not.toContain('★')
+    expect(text).toMatch(/Small Deployment controller +npm run lab 4\.20 +0 of 15 points/)
   })
 
   it('lists the steps only of what is begun', () => {
@@ -67,7 +71,7 @@ describe('the overview', () => {
     expect(text).toContain('○ 3.2 ')
     expect(text).toContain('✔ 4.20 ')
     expect(text).not.toContain('○ 4.1 ')
-    expect(text).toMatch(/Next +npm run lab 3\.2/)
+    expect(text).toMatch(/Next +npm run lab 3\.3/)
   })
 
   it('leads through the core, and lists the extensions after it', () => {

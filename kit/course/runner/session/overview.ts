@@ -6,13 +6,15 @@
  * then, so running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
-import { type Lab, type Step, shortPath } from '../../catalog.ts'
-import { coreSteps, inLearningOrder, timeOf } from '../../core.ts'
+import { type FirstTask, type Lab, type Step, shortPath } from '../../catalog.ts'
+import { coreSteps, inLearningOrder, inSuggestedOrder, timeOf } from '../../core.ts'
 import { prepareNotes } from '../../passes/note-file.ts'
 import { padEnd, pageWidth, spread } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
+import { TO_LAB, TO_LESSONS } from '../../ways-in.mjs'
 import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
+import { runFirstTaskTrial } from '../parts/part-trials.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import { earned, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
@@ -46,7 +48,11 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
         line.show(`  step ${step.id}: is there an endless loop? (${test ?? 'while loading its tests'})`),
       runsAllTests,
     })
-    for (const outcome of outcomes) known.get(outcome.lab)!.push(outcome)
+    for (const outcome of outcomes) {
+      // The overview says if a first task is done. It keeps the step's status, which scripts read, too.
+      const { confirmed } = await runFirstTaskTrial(root, runner, outcome)
+      known.get(outcome.lab)!.push({ ...outcome, confirmed })
+    }
     await runner.close()
     line.clear()
     for (const { lab } of open) cache.write(lab, inOrder(lab, known.get(lab) ?? []))
@@ -62,18 +68,19 @@ function inOrder(lab: Lab, outcomes: readonly StepOutcome[]): StepOutcome[] {
 /** By the id of a step: "lesson 4 of 11", for each chapter that is under way. */
 type LessonPlaces = ReadonlyMap<string, string>
 
-/** Steps whose points are added up: a lab, the small components, or an encore. */
+/** Steps whose points are added up: a lab, the small components, or a small component that counts on its own. */
 interface Group {
   readonly heading: string
   /** The word after `npm run lab` that stands for these steps. */
   readonly word: string
   readonly outcomes: readonly StepOutcome[]
-  /** Only a lab has one. */
+  /** Only a lab has these. */
   readonly core?: readonly Step[]
+  readonly firstTask?: FirstTask | undefined
 }
 
 /** The room for a heading, in front of its command. */
-const HEADING_WIDTH = 28
+const HEADING_WIDTH = 32
 
 /** @param hasLessons an edition may lack them */
 export function printOverview(
@@ -86,37 +93,42 @@ export function printOverview(
   const course = outcomes.filter(({ step }) => !step.whole)
   const whole = onShortPath(labs, outcomes)
   const isBegun = ({ status, step }: StepOutcome) => status !== 'not begun' || places.has(step.id)
-  const labGroups = labs.map((lab) => ({
+  const labGroups = inSuggestedOrder(labs).map((lab) => ({
     heading: labHeading(lab, paint),
     word: String(lab.number),
     outcomes: inLearningOrder(lab).flatMap((step) => course.filter((outcome) => outcome.step === step)),
     core: coreSteps(lab),
+    firstTask: lab.core.firstTask,
   }))
   const groups = [...labGroups, ...smallGroups(labs, outcomes, paint)]
   const begun = groups.filter((group) => group.outcomes.some(isBegun))
   const others = groups.filter((group) => !begun.includes(group))
-  const isNewcomer = begun.length === 0 && hasLessons
+  const isNewcomer = begun.length === 0 && hasLessons && labs.some(({ name }) => name === TO_LAB.folder)
   // Whoever has begun only one path is led along that one.
   const isOnlyOnShortPath = whole.some(isBegun) && !course.some(isBegun)
-  print([
-    ...begun.flatMap((group) => section(group, paint, places)),
-    ...others.map((group) => groupLine(group, paint)),
-    ...(others.length > 0 ? [''] : []),
-    ...(isNewcomer ? newcomerLines(course, paint) : []),
-    ...(isOnlyOnShortPath ? nextOnShortPath(whole, places, paint) : []),
-    ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, 'Every core is finished.', '--mine all', paint)),
-    commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
-    `  ${paint.quiet(STAR)}`,
-  ])
+  print(
+    [
+      ...begun.flatMap((group) => section(group, paint, places)),
+      ...others.map((group) => groupLine(group, paint)),
+      ...(others.length > 0 ? [''] : []),
+      ...(isNewcomer ? newcomerLines(paint) : []),
+      ...(isOnlyOnShortPath ? nextOnShortPath(whole, places, paint) : []),
+      ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, 'Every core is finished.', '--mine all', paint)),
+      commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
+    ],
+    paint,
+  )
 }
 
 export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
-  print([
-    ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
-    ...nextOnShortPath(onShortPath(labs, outcomes), places, paint),
-    `  ${paint.quiet(STAR)}`,
-  ])
+  print(
+    [
+      ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
+      ...nextOnShortPath(onShortPath(labs, outcomes), places, paint),
+    ],
+    paint,
+  )
 }
 
 function onShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[]): StepOutcome[] {
@@ -127,16 +139,19 @@ function smallGroups(labs: readonly Lab[], outcomes: readonly StepOutcome[], pai
   const small = { heading: `  ${paint.strong('Small components')}`, word: SMALL, outcomes: onShortPath(labs, outcomes) }
   const encores = outcomes
     .filter(({ step }) => step.encore)
-    .map((outcome) => ({ heading: `  ${paint.strong('Encore')}`, word: outcome.step.id, outcomes: [outcome] }))
+    .map((outcome) => ({
+      heading: `  ${paint.strong(outcome.step.title.replace('A whole', 'Small'))}`,
+      word: outcome.step.id,
+      outcomes: [outcome],
+    }))
   return [small, ...encores].filter((group) => group.outcomes.length > 0)
 }
 
 /** A group in one line, with the command that lists its steps. */
-function groupLine({ heading, word, outcomes, core }: Group, paint: Paint): string {
+function groupLine({ heading, word, outcomes, firstTask }: Group, paint: Paint): string {
   const left = `${padEnd(heading, HEADING_WIDTH)} ${paint.link(`npm run lab ${word}`)}`
-  const time = timeOf(core ?? [])
-  if (time === '') return withPoints(left, outcomes, paint)
-  return spread(left, paint.quiet(`its core takes ${time}`), pageWidth(process.stdout) - 2)
+  if (!firstTask) return withPoints(left, outcomes, paint)
+  return spread(left, paint.quiet(`first task: about ${firstTask.minutes} minutes`), pageWidth(process.stdout) - 2)
 }
 
 function withPoints(left: string, outcomes: readonly StepOutcome[], paint: Paint): string {
@@ -167,8 +182,9 @@ function section({ heading, outcomes, core }: Group, paint: Paint, places: Lesso
   ]
 }
 
-function print(lines: readonly string[]): void {
-  process.stdout.write(`\n${lines.join('\n')}\n\n`)
+function print(lines: readonly string[], paint: Paint): void {
+  const legend = [...(lines.some((line) => line.includes('★')) ? [STAR] : []), 'All times are estimates.']
+  process.stdout.write(`\n${lines.join('\n')}\n  ${paint.quiet(legend.join(' '))}\n\n`)
 }
 
 function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces, paint: Paint): string[] {
@@ -177,12 +193,8 @@ function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces,
   return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
 }
 
-function newcomerLines(course: readonly StepOutcome[], paint: Paint): string[] {
-  const first = nextStep(course)?.step
-  return [
-    commandLine('Start', 'npm run lesson', 'the first lesson: one line of code', paint),
-    ...(first ? [commandLine('Or', `npm run lab ${first.id}`, `the first core at once: ${first.title}`, paint)] : []),
-  ]
+function newcomerLines(paint: Paint): string[] {
+  return [...[TO_LESSONS, TO_LAB].map(({ words, command }) => `  ${words}: ${paint.link(command)}`), '']
 }
 
 function commandLine(label: string, command: string, text: string, paint: Paint): string {
@@ -201,14 +213,17 @@ function nextLines(outcomes: readonly StepOutcome[], praise: string, flags: stri
   ]
 }
 
-/** The first open step of a lab that is begun, or else of the first lab. Only cores and small components count. */
+/**
+ * The first open step that is begun, or else the first of a lab that is begun, or else of the first lab. Only cores and small
+ * components count.
+ */
 export function nextStep(outcomes: readonly StepOutcome[]): StepOutcome | undefined {
-  const labs = [...new Set(outcomes.map(({ lab }) => lab))]
+  const labs = inSuggestedOrder([...new Set(outcomes.map(({ lab }) => lab))])
   const onTheWay = [
     ...labs.flatMap(coreSteps).flatMap((step) => outcomes.filter((outcome) => outcome.step === step)),
     ...outcomes.filter(({ step }) => step.whole && !step.star),
   ]
   const open = onTheWay.filter(({ status }) => status !== 'passed')
   const begun = new Set(outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab))
-  return open.find(({ lab }) => begun.has(lab)) ?? open[0]
+  return open.find(({ status }) => status !== 'not begun') ?? open.find(({ lab }) => begun.has(lab)) ?? open[0]
 }

@@ -4,14 +4,18 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
-import { isInCore, labAfter } from '../../core.ts'
+import { firstTaskIn, isInCore, labAfter } from '../../core.ts'
 import { indent, spread, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
+import { TO_LESSONS } from '../../ways-in.mjs'
 import { demoReport } from '../demos/demo-report.ts'
 import { writeLastRun } from '../hints/last-run.ts'
 import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
+import { isFirstTaskDone } from '../parts/first-task.ts'
+import { type Block, blockLines } from '../reports/failure-report.ts'
+import { firstTaskBlocks, milestoneBlocks, onwardRows } from '../reports/first-task-report.ts'
 import {
-  firstTaskReport,
+  earned,
   harmLines,
   isSettled,
   labHeading,
@@ -30,7 +34,7 @@ import {
   endOfLab,
   endOfStep,
   explanationOffer,
-  startOfLab,
+  restOfLab,
 } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import type { DiagnosticSearch } from './diagnostic-rows.ts'
@@ -59,7 +63,9 @@ export interface Results {
 export async function tellResults(shown: StepOutcome | undefined, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, paint, width, say } = session
   const { outcomes } = results
-  const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
+  // The lab's points and its other steps would only dwarf the first task.
+  const isAtStart = shown !== undefined && isAtFirstTask(shown) && earned(outcomes) === 0
+  const score = steps.length > 1 && shown && !isAtStart ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
   say(importWarningLines(root, lab, paint, width))
   const others = outcomes.filter(({ step }) => step !== shown?.step)
@@ -70,9 +76,15 @@ export async function tellResults(shown: StepOutcome | undefined, session: Sessi
     return
   }
 
-  say(stepsInBrief(lab, outcomes, paint, width))
+  if (!isAtStart || others.some(({ status }) => status !== 'not begun')) say(stepsInBrief(lab, outcomes, paint, width))
   if (isSettled(shown)) await tellSettledStep(shown, session, results)
   else await tellOpenStep(shown, session, results)
+}
+
+function isAtFirstTask({ lab, step, status, parts }: StepOutcome): boolean {
+  const task = firstTaskIn(lab, step)
+  const isOnlyTaskWritten = parts.every(({ written, symbol }) => !written || symbol === task?.part)
+  return task !== undefined && status !== 'passed' && isOnlyTaskWritten
 }
 
 async function tellOpenStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
@@ -91,12 +103,22 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
     return
   }
 
-  const isFirstStep = shown.step.id === lab.core.steps[0]
-  if (isFirstStep && isUntouched) {
+  const linesOf = (blocks: readonly Block[]) => [...indent(blockLines(blocks, paint, width - 4), 2), '']
+  const task = firstTaskIn(lab, shown.step)
+  // For somebody who has finished another step, it is no longer the first task.
+  if (task && isUntouched && (isLabUntouched || steps.length === 1)) {
     writeLastRun(root, shown, outcomes)
-    say([...firstTaskReport(shown, paint, width, watching), ''])
-    say([...indent(startOfLab(lab, paint), 2), ''])
+    say(linesOf(firstTaskBlocks(shown, task, paint, watching)))
     if (isLabUntouched) say(lessonsOffer(root, lab, paint))
+    return
+  }
+
+  if (isFirstTaskDone(shown)) {
+    writeLastRun(root, shown, outcomes)
+    diagnosticSearch?.end()
+    const onward = onwardRows(shown, labAfter(readCatalog(root), lab), paint)
+    say(linesOf(milestoneBlocks(shown, paint, width - 4, onward)))
+    say([...indent(restOfLab(lab, paint), 2), ''])
     return
   }
 
@@ -166,5 +188,5 @@ function standInLines(step: Step, { root, lab, paint, width }: Session): string[
 function lessonsOffer(root: string, lab: Lab, paint: Paint): string[] {
   const folder = join(root, 'labs', lab.name, 'lessons')
   const [chapter] = existsSync(folder) ? listFolder(folder).sort() : []
-  return chapter ? [`  Newcomers begin with the lessons: ${paint.link(`npm run lesson ${chapter}`)}`, ''] : []
+  return chapter ? [`  ${TO_LESSONS.words}: ${paint.link(`npm run lesson ${chapter}`)}`, ''] : []
 }

@@ -1,6 +1,6 @@
 /** The parts to write, each with a link to its place, and a mark that tells how far it is. */
 import type { Step } from '#course/catalog.ts'
-import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
+import { nextPart, partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
 import type { SourcePlace } from '../../course-data/source-address.ts'
 import { button, html } from '../../elements.ts'
@@ -46,13 +46,10 @@ export function createPartList(
   return {
     element: html('p', { class: 'parts' }, html('a', { href: '#task', id: 'to-task' }, 'Task'), 'To write: ', ...links),
     /** Where there is something to write. */
-    firstPlace: () =>
-      placeOf(
-        Math.max(
-          0,
-          parts().findIndex(({ written }) => !written),
-        ),
-      ),
+    firstPlace(): SourcePlace {
+      const all = parts()
+      return placeOf(all.indexOf(nextPart(all) ?? all[0]!))
+    },
     /** A link to a part leads to its `throw`, so that typing replaces it. */
     placeToWrite(place: SourcePlace): SourcePlace {
       const index = parts().findIndex(({ file, symbol }) => file === place.path && symbol === place.at)

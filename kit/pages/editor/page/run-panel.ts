@@ -1,5 +1,6 @@
 /** Run and Stop, and the verdict and the tests of the last run. */
 import type { Step } from '#course/catalog.ts'
+import { firstTaskIn, firstTaskSentence } from '#course/core.ts'
 import type { AskTypes } from '../../code/page/language-client.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
 import { type SourcePlace, sourceAddress } from '../../course-data/source-address.ts'
@@ -134,7 +135,9 @@ function invitation({ lab, testsElsewhere }: LabData, step: Step): HTMLElement[]
   )
   const elsewhere = testsElsewhere[step.id] ?? 0
   const more = elsewhere === 1 ? 'One more test file runs' : `${elsewhere} more test files run`
+  const task = firstTaskIn(lab, step)
   return [
+    ...(task && !stepStatus(step.id) ? [html('h3', {}, firstTaskSentence(task))] : []),
     html(
       'p',
       {},

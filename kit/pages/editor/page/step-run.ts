@@ -4,6 +4,7 @@ import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import { findHarm, showsHarm } from '#course/runner/demos/harm.ts'
 import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
 import type { TestFailure } from '#course/runner/outcomes/outcome.ts'
+import { partsOfStep, writtenFirstTask, writtenParts } from '#course/runner/parts/written-parts.ts'
 import type { Row } from '#course/runner/reports/difference.ts'
 import { manifests } from '../../cluster/page/connection.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
@@ -40,9 +41,15 @@ export interface StepRun extends JudgedStep {
 /** Resolves with the verdict of the tests. Rejects with the signal's reason if the run is stopped. */
 export async function runStep(data: LabData, step: Step, texts: Texts, options: StepRunOptions): Promise<StepRun> {
   const { lab, tasks, stubs, hasSolutions } = data
-  // Our files are downloaded only if they could take the place of some work.
+  // Our files are downloaded only if they could take the place of some work, or complete the step of the first task.
   const hasOtherWork = tasks.some((task) => task.step !== step.id && texts[task.file] !== stubs[task.file])
-  if (step.whole || !hasOtherWork) return runInWorker(data, step, texts, options)
+  const parts = partsOfStep(
+    writtenParts(tasks, (file) => texts[file]),
+    lab,
+    step,
+  )
+  const isAtFirstTask = writtenFirstTask({ lab, step, parts }) !== undefined
+  if (step.whole || !(hasOtherWork || isAtFirstTask)) return runInWorker(data, step, texts, options)
   // The download begins when the page lists the tests, so that the first verdict need not wait for it.
   const download = hasSolutions ? loadSolutions(lab).catch(() => ({})) : {}
   if (options.only !== undefined) return runInWorker(data, step, texts, options)

@@ -1,5 +1,6 @@
 /** The line that says how the step stands. After a reload, it says what the last run has found. */
 import type { Step } from '#course/catalog.ts'
+import { FIRST_TASK_DONE } from '#course/core.ts'
 import type { Texts } from '../../course-data/lab-data.ts'
 import { html } from '../../elements.ts'
 import { hasSeen, readResult } from '../../saved-work/page/saved-results.ts'
@@ -28,7 +29,7 @@ export function createVerdict(step: Step) {
       const sentence = isChanged
         ? `Step ${step.id} passed before your last change.`
         : `Step ${step.id}${hasPassed ? ' passes' : ''}${summary}.`
-      element.className = `verdict ${COLOURS[status] ?? 'open'}`
+      element.className = `verdict ${result?.summary === FIRST_TASK_DONE ? 'good' : (COLOURS[status] ?? 'open')}`
       element.textContent = sentence
     },
   }

@@ -12,7 +12,7 @@ export function markProgress(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>(
     ':is(#contents, .lesson-progress, .map, .lab-progress ul:not(.cards)) a[href^="lab-"]',
   )) {
-    const [, step] = /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!) ?? []
+    const step = stepOf(link)
     mark(link, step !== undefined && stepStatus(step) === 'passed', 'Passed')
   }
   for (const link of document.querySelectorAll<HTMLElement>('[data-incident]')) {
@@ -25,6 +25,10 @@ export function markProgress(): void {
   for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)
   for (const card of document.querySelectorAll<HTMLElement>('[data-core]')) showCore(card)
   showPlaceInMap()
+}
+
+function stepOf(link: Element): string | undefined {
+  return /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!)?.[1]
 }
 
 function showCore(card: HTMLElement): void {
@@ -52,8 +56,11 @@ function showCount(group: HTMLElement): void {
 }
 
 function showNextStep(lab: Element): void {
-  const next = lab.querySelector('[data-required]:not(.passed)')
-  if (!next || !lab.matches('.begun')) return
+  const open = [...lab.querySelectorAll('[data-required]:not(.passed)')]
+  const begun = open.find((link) => (stepStatus(stepOf(link) ?? '') ?? 'not begun') !== 'not begun')
+  const next = begun ?? (lab.matches('.begun') ? open[0] : undefined)
+  if (!next) return
+  lab.querySelector('.unless-begun')?.remove()
   const button = lab.querySelector('.begin')!
   button.setAttribute('href', next.getAttribute('href')!)
   button.textContent = `Continue with step ${next.textContent}`

@@ -1,4 +1,4 @@
-import { parseRequestInfo } from '#apiserver/request-info.ts'
+import { parseRequestInfo, resourceVerb } from '#apiserver/request-info.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
 
 const LANES = ['request (… is /api/v1/namespaces)', 'the server understands']
@@ -84,6 +84,33 @@ export const borrowedName: FigureDemo = {
   },
 }
 
+export const verbs: FigureDemo = {
+  about: 'Access rules allow verbs, and not HTTP methods. Anna has the permission for each of these requests.',
+  lanes: ['request', 'Anna may', 'the server checks'],
+  tests: ['the verb'],
+  play(show) {
+    const allowed = {
+      'GET pods/shop': 'get',
+      'GET pods': 'list',
+      'GET pods ?watch=true': 'watch',
+      'GET pods/shop ?watch=true': 'get',
+      'POST pods': 'create',
+      'PUT pods/shop': 'update',
+      'DELETE pods/shop': 'delete',
+      'DELETE pods': 'deletecollection',
+    }
+    let refused: string | undefined
+    for (const [request, verb] of Object.entries(allowed)) {
+      const [method = '', path = '', search] = request.split(' ')
+      const checked = resourceVerb({ method, query: queryOf(search) }, path.split('/')[1] ?? '')
+      show({ cells: [request, verb, String(checked)], harm: checked !== verb })
+      if (checked !== verb) refused ??= request
+    }
+    if (!refused) return 'Anna can do all that she is allowed to do.'
+    return `Anna gets 403 Forbidden for a request that she is allowed to make: ${refused}.`
+  },
+}
+
 /** Takes requests with what their client means by them. Returns the meanings that the server has missed. */
 function send(show: Show, requests: Readonly<Record<string, string>>): string[] {
   const misread: string[] = []
@@ -95,10 +122,13 @@ function send(show: Show, requests: Readonly<Record<string, string>>): string[] 
   return misread
 }
 
+function queryOf(search: string | undefined): Record<string, string[]> {
+  return Object.fromEntries([...new URLSearchParams(search)].map(([key, value]) => [key, [value]]))
+}
+
 function understand(request: string): string {
   const [method = '', path, search] = request.split(' ')
-  const query = Object.fromEntries([...new URLSearchParams(search)].map(([key, value]) => [key, [value]]))
-  const info = parseRequestInfo({ method, path: `/api/v1/${path}`, query })
+  const info = parseRequestInfo({ method, path: `/api/v1/${path}`, query: queryOf(search) })
   if (!info.isResourceRequest) return 'no resource'
   const resource = info.subresource ? `${info.resource}/${info.subresource}` : info.resource
   const place = info.namespace && info.resource !== 'namespaces' && `in ${info.namespace}`

@@ -122,6 +122,23 @@ export const twoShortages: FigureDemo = {
   },
 }
 
+export const podLimit: FigureDemo = {
+  about: 'Two nodes have plenty of CPU, and may each run 3 pods. The filter judges the same small pod on both.',
+  lanes: LANES,
+  tests: ['allowed to run one more pod'],
+  play(show) {
+    const mistakes = [2, 3].flatMap((count) => {
+      const pods = Array.from({ length: count }, (_, index) => pod(`web-${index}`))
+      const node = nodeInfo(`node-${count}`, {}, { allocatable: { cpu: 4000, pods: 3 }, pods })
+      show({ text: `${node.name} runs ${count} of at most 3 pods.` })
+      return judge(show, [
+        { name: 'shop', wants: 'half a CPU', canRun: count < 3, result: fitsResources({ cpu: 500 }, node) },
+      ])
+    })
+    return outcomeOf(mistakes)
+  },
+}
+
 /** Shows a row for each pod, and returns a sentence for each wrong answer. */
 function judge(show: Show, candidates: readonly Candidate[]): string[] {
   return candidates.flatMap(({ name, wants, canRun, result }) => {

@@ -1,3 +1,4 @@
+import { claim } from '#controllers/claims.ts'
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
@@ -89,6 +90,23 @@ export const scaleDown: FigureDemo = {
   },
 }
 
+export const newNeighbour: FigureDemo = {
+  about: 'The shop has three pods. A mailer is added, whose ReplicaSet selects other labels, and asks for one pod.',
+  lanes: ['pod', 'its owner', 'the mailer'],
+  tests: ['keeps its own pods, adopts'],
+  play(show) {
+    const mailer = replicaSet('mailer', 1)
+    const pods = ['a', 'b', 'c'].map((name) => ownPod(name))
+    const { claimed } = claim(mailer, { matchLabels: { app: 'mailer' } }, pods)
+    for (const each of pods) {
+      const harm = claimed.includes(each)
+      show({ cells: [each.metadata.name, 'the shop', harm ? 'counts it as its own' : 'leaves it alone'], harm })
+    }
+    if (claimed.length === 0) return 'The mailer leaves the shop alone.'
+    return `The mailer takes ${claimed.length} pods of the shop. It wants only one, so it will delete the others.`
+  },
+}
+
 export const thirdPod: FigureDemo = {
   about: 'The shop asks for 3 pods, and has two healthy ones. In each row, the namespace has a different third pod.',
   lanes: ['the third pod', 'its owner', 'new pods'],
@@ -117,6 +135,47 @@ export const thirdPod: FigureDemo = {
       if (harm) firstFault ??= `A pod that ${what} ends up with the wrong owner.`
     }
     return firstFault ?? `The shop gets ${WANTED} pods of its own in each case.`
+  },
+}
+
+export const unusualClaims: FigureDemo = {
+  about: "In each row, the shop's ReplicaSet looks at one pod, and either of them is in an unusual state.",
+  lanes: ['the situation', 'the shop should', 'your code'],
+  tests: ['claiming pods'],
+  play(show) {
+    const deleted = { deletionTimestamp: ago(1) }
+    const leaving = { ...owner, metadata: { ...owner.metadata, ...deleted } }
+    const predecessor = { ...owner, metadata: { ...owner.metadata, uid: 'an-older-shop' } }
+    const relabelled = ownPod('a', { metadata: { labels: { app: 'debug' } } })
+    const cases = [
+      {
+        what: "an older shop's pod",
+        shop: owner,
+        one: pod('a', { metadata: controlledBy(predecessor) }),
+        due: 'leave it',
+      },
+      {
+        what: 'an orphan with other labels',
+        shop: owner,
+        one: pod('a', { metadata: { labels: { app: 'blog' } } }),
+        due: 'leave it',
+      },
+      { what: 'an orphan is being deleted', shop: owner, one: pod('a', { metadata: deleted }), due: 'leave it' },
+      { what: 'the shop is being deleted; an orphan', shop: leaving, one: pod('a'), due: 'leave it' },
+      { what: 'the shop is being deleted; its own pod', shop: leaving, one: ownPod('a'), due: 'count it' },
+      { what: 'the shop is being deleted; its pod has other labels', shop: leaving, one: relabelled, due: 'leave it' },
+    ]
+    let mistakes = 0
+    for (const { what, shop, one, due } of cases) {
+      const { claimed, adopt, release } = claim(shop, owner.spec?.selector, [one])
+      const decisions = { 'adopt it': adopt, 'release it': release, 'count it': claimed }
+      const [decided = 'leave it'] = Object.entries(decisions).find(([, pods]) => pods.length > 0) ?? []
+      show({ cells: [what, due, decided], harm: decided !== due })
+      if (decided !== due) mistakes++
+    }
+    return mistakes === 0
+      ? 'The shop has only the pods that it may have.'
+      : `The shop mistreats ${mistakes} of these ${cases.length} pods.`
   },
 }
 

@@ -1,0 +1,74 @@
+/** The two moments of a lab's first task that get a report of their own: before it is begun, and when it is done. */
+import type { FirstTask, Lab } from '../../catalog.ts'
+import { firstTaskSentence, startCommand } from '../../core.ts'
+import { padEnd } from '../../terminal/layout.ts'
+import type { Paint } from '../../terminal/paint.ts'
+import type { Part, StepOutcome } from '../outcomes/outcome.ts'
+import { nextPart } from '../parts/written-parts.ts'
+import type { Row } from './difference.ts'
+import type { Block } from './failure-report.ts'
+import { printedLines } from './printed-output.ts'
+import { testFilesRow } from './test-rows.ts'
+
+const COMMAND_WIDTH = 31
+
+/** What a newcomer sees: one thing to do, in the place of all that there is to write. */
+export function firstTaskBlocks(outcome: StepOutcome, task: FirstTask, paint: Paint, watching: boolean): Block[] {
+  const { lab, step, parts } = outcome
+  const part = parts.find(({ symbol }) => symbol === task.part) ?? parts[0]!
+  const watch = commandRow('Test it', `npm run lab ${step.id} -- --watch`, 'at each save', paint)
+  const rows: Row[] = [
+    ['Write', [paint.strong(part.symbol), placeOf(part, paint)]],
+    commandRow('Guide', `npm run guide ${step.id}`, 'read this first', paint),
+    ...clusterRows(lab, paint),
+    watching ? ['Test it', 'Save the file, and the tests run.'] : watch,
+    testFilesRow(outcome, paint),
+    ['If stuck', watching ? 'Press h for a hint.' : [paint.link(`npm run hint ${step.id}`)]],
+  ]
+  return [{ heading: paint.strong(firstTaskSentence(task)) }, { rows }]
+}
+
+/** @param onward rows that only a terminal or only a page can offer */
+export function milestoneBlocks(outcome: StepOutcome, paint: Paint, width: number, onward: readonly Row[]): Block[] {
+  const { step, parts } = outcome
+  const next = nextPart(parts)!
+  const position = `part ${parts.indexOf(next) + 1} of ${parts.length} in step ${step.id}`
+  const printed = printedLines(outcome, paint, width)
+  const rows: Row[] = [
+    ['Write next', [`${paint.strong(next.symbol)}, ${position}`, placeOf(next, paint)]],
+    ['Points', `The step earns its ${step.points} points when all its parts pass.`],
+    ...onward,
+  ]
+  return [
+    { heading: paint.good(`✔ ${milestoneSentence(outcome.lab)}`) },
+    ...(printed.length > 0 ? [{ lines: printed }] : []),
+    { rows },
+  ]
+}
+
+export function milestoneSentence({ core }: Lab): string {
+  return `Your first task is done: ${core.firstTask?.part} passes its tests.`
+}
+
+/** For `milestoneBlocks` in a terminal. */
+export function onwardRows({ lab, step }: StepOutcome, nextLab: Lab | undefined, paint: Paint): Row[] {
+  const otherTask = nextLab?.core.firstTask ? [nextLab] : []
+  return [
+    commandRow('Guide', `npm run guide ${step.id}`, 'explains the whole step', paint),
+    ...clusterRows(lab, paint),
+    ...otherTask.map(({ number }) => commandRow('Or', `npm run lab ${number}`, "the next lab's first task", paint)),
+  ]
+}
+
+function clusterRows(lab: Lab, paint: Paint): Row[] {
+  const needs = lab.core.firstTask?.clusterNeeds
+  return needs ? [commandRow('See it run', startCommand(lab), `optional; needs ${needs}`, paint)] : []
+}
+
+function commandRow(label: string, command: string, remark: string, paint: Paint): Row {
+  return [label, [`${padEnd(paint.link(command), COMMAND_WIDTH)}${remark}`]]
+}
+
+function placeOf({ file, line }: Part, paint: Paint): string {
+  return paint.link(`${file}:${line}`)
+}
