@@ -17,7 +17,8 @@ function startOf(lab: Lab): string {
   const steps = coreSteps(lab)
   const whole = wholeComponentOf(lab)!
   return [
-    `Begin with the **core**, which takes ${timeOf(steps)}. All times are estimates.`,
+    `Begin with the first task, at the top of step ${steps[0]!.id}. It takes about ${lab.core.firstTask?.minutes} minutes. ` +
+      `The whole **core** takes ${timeOf(steps)}.\nAll times are estimates.`,
     listOf(steps),
     `Do you prefer a blank file? Then write ${linkTo(whole)}, in ${timeOf([whole])}.`,
   ].join('\n\n')
@@ -31,7 +32,8 @@ function endOf(lab: Lab, labs: readonly Lab[]): string {
     '### The end of the core',
     wrap(lab.core.built, LINE_WIDTH).join('\n'),
     `\`${startCommand(lab)}\` runs it in a real cluster, and [loads each file that you save](../../docs/own-code.md).\n` +
-      'Type all other commands in a second terminal, after the line with `KUBECONFIG` that the start prints.',
+      'It needs kubectl, and either Docker or the flag `--runtime fake`, which simulates the containers. Type all other commands\n' +
+      'in a second terminal, after the line with `KUBECONFIG` that the start prints.',
     ...(lab.core.edit ? [wrap(lab.core.edit, LINE_WIDTH).join('\n')] : []),
     `${onward} any of this lab's other steps. A ★ means advanced.`,
     listOf(inLearningOrder(lab).filter((step) => !isInCore(lab, step))),

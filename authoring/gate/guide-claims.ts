@@ -42,12 +42,13 @@ export function checkGuide(guide: string, world: GuideWorld): string[] {
   ]
 }
 
-/** A guide points to the lessons, and asks for a part of its core's first step. */
+/** A guide points to the lessons, and asks for the first task, which is a part of its core's first step. */
 function checkOpening(guide: string, { lab, stubs }: GuideWorld): string[] {
   const [opening = '', rest = ''] = guide.split('> **First task**')
   const [named] = codeSpans(rest)
-  if (!stubs.tasks.some(({ step, symbol }) => step === lab.core.steps[0] && symbol === named)) {
-    return ['there is no box "> **First task**: write `SYMBOL` …" with a part of the first step']
+  const isPart = stubs.tasks.some(({ step, symbol }) => step === lab.core.steps[0] && symbol === named)
+  if (!isPart || named !== (lab.core.firstTask?.part ?? named)) {
+    return ['there is no box "> **First task**: write `SYMBOL` …" with the first task of lab.yaml']
   }
   return opening.includes('`npm run lesson ') ? [] : ['the opening does not point to the lessons']
 }
