@@ -10,7 +10,10 @@ import {
   type StepOutcome,
   titleWithoutSource,
 } from '#course/runner/outcomes/outcome.ts'
+import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
 import type { LabCode } from '#course/runner/parts/judged-code.ts'
+import { nextPart } from '#course/runner/parts/written-parts.ts'
+import { milestoneSentence } from '#course/runner/reports/first-task-report.ts'
 import { counted, listed } from '#kit/counted.ts'
 import { emptyParts } from './own-functions.ts'
 import { shortened } from './shortened.ts'
@@ -45,7 +48,11 @@ export function describeSuccesses(lab: Lab, outcomes: readonly StepOutcome[]): s
 }
 
 function describeUnfinished(outcome: StepOutcome): string {
-  const { step } = outcome
+  const { lab, step, parts } = outcome
+  if (isFirstTaskDone(outcome)) {
+    const { symbol, file, line } = nextPart(parts)!
+    return `${milestoneSentence(lab)}\n    Next: ${symbol} (${file}:${line}). More: npm run lab ${lab.number}`
+  }
   return hasMistake(outcome)
     ? `Step ${step.id} is not finished, and a later test may fail. To see why: npm run lab ${step.id}`
     : `Step ${step.id} is not finished. So far, its tests find no mistake.`
