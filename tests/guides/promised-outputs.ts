@@ -91,6 +91,13 @@ export const PROMISED_OUTPUTS = {
     '4.7 Predict': { 'kubectl get endpointslices': /lonely-\w+ +IPv4 +<unset> +<unset>/ },
     '4.8 Predict': { 'kubectl get namespace': /finalizers remaining: example\.com\/nobody/ },
     '4.9 Predict': { 'kubectl get service front': [/LoadBalancer +\S+ +\d/, /loadBalancer: \{\}/] },
+    '4.9 Experiment': {
+      'kubectl describe service': /http:\/\/localhost:\d+.*\(Proxy\)/s,
+      'docker ps': [/balancer-front/, /^CONTAINER.*\n$/],
+      'for i in': [/failed/, /^ *20 answered\n$/],
+      'kubectl get service front': /load-balancer-cleanup/,
+      curl: /answered/,
+    },
     '4.11 Check your work': { 'kubectl get jobs': /hello +Complete/, 'kubectl get pod -l job-name=hello': /^$/ },
     '4.12 Check your work': { 'kubectl get jobs': /tick-\d+ +Complete/ },
     '4.13 Predict': { 'kubectl drain': /--ignore-daemonsets/ },
