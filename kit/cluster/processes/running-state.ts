@@ -76,7 +76,10 @@ export function stoppedNotes(cluster: string, state: ClusterState): string[] {
 }
 
 /** The node of this component, if that node is switched off. */
-export function switchedOffNodeOf(component: string, { nodesOff = [] }: ClusterState): string | undefined {
+export function switchedOffNodeOf(
+  component: string,
+  { nodesOff = [] }: { readonly nodesOff?: readonly string[] | undefined },
+): string | undefined {
   return nodesOff.find((node) => componentsOfNode(node).includes(component))
 }
 

@@ -40,6 +40,10 @@ export async function answerPage(
       return { text: `${request.name} gets ${request.replicas} replicas.` }
     case 'kill':
       return { text: await reached(processes).kill(request.component) }
+    case 'switch-off':
+      return { text: await reached(processes).switchOff(request.node) }
+    case 'switch-on':
+      return { text: await reached(processes).switchOn(request.node) }
     case 'component-log':
       return { text: reached(processes).log(request.component).split('\n').slice(-SHOWN_LINES).join('\n') }
   }

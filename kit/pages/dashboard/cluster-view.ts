@@ -11,7 +11,7 @@ export interface ClusterView extends Overview {
   /** One for each lab in which our code runs, because the learner's has not passed its tests. */
   readonly notices?: readonly { readonly title: string; readonly text: string }[] | undefined
   readonly components: readonly ComponentView[]
-  /** The newest Events, oldest first. */
+  /** The newest Events, and the beginnings and ends of outages, oldest first. */
   readonly marks: readonly Mark[]
   readonly outages: readonly Outage[]
 }

@@ -81,5 +81,14 @@ describe.runIf(process.platform === 'linux')('the dashboard of a cluster', { tim
       components.some(({ name, restarts, canBeKilled }) => name === 'kube-scheduler' && restarts === 1 && canBeKilled),
     )
     await until(({ outages }) => outages.some(({ component, untilMs }) => component === 'kube-scheduler' && untilMs))
+    await until(({ marks }) => marks.some(({ sentence }) => sentence.startsWith('The scheduler is back')))
+  })
+
+  it('switches a node off and on', async () => {
+    expect((await ask({ do: 'switch-off', node: 'node-1' })).status).toBe(200)
+    await until(({ nodes }) => nodes[0]?.machine === 'off')
+    await until(({ marks }) => marks.some(({ sentence }) => sentence.endsWith('its node is switched off')))
+    expect((await ask({ do: 'switch-on', node: 'node-1' })).status).toBe(200)
+    await until(({ nodes }) => nodes[0]?.machine === 'on')
   })
 })

@@ -6,6 +6,7 @@
  */
 import { type Program, programOf } from '#cluster/components/component-list.ts'
 import type { ClusterState, ComponentState } from '#cluster/data/cluster-state.ts'
+import { switchedOffNodeOf } from '#cluster/processes/running-state.ts'
 import type { Lease, Node } from '#kit/api/objects.ts'
 import type { ComponentView, Health } from './cluster-view.ts'
 
@@ -20,6 +21,7 @@ export interface Observations {
   readonly processes: ClusterState['components'] | undefined
   /** A small member answers no such questions, and a small scheduler or controller has no Lease. */
   readonly small?: readonly Program[] | undefined
+  readonly nodesOff?: readonly string[] | undefined
   readonly isMine?: ((component: ComponentState) => boolean) | undefined
   readonly isAlive: (pid: number) => boolean
   /** By the member's name. Undefined: it did not answer. */
@@ -41,9 +43,10 @@ export function describeComponents(seen: Observations): ComponentView[] {
   return Object.entries(seen.processes).map(([name, component]) => {
     const { pid, restarts, stopped } = component
     const runs = pid !== undefined && seen.isAlive(pid)
+    const whyStopped = switchedOffNodeOf(name, seen) ? 'its node is switched off' : 'stopped'
     const report: Report = runs
       ? reportOf(name, seen)
-      : { health: 'unhealthy', says: stopped ? 'stopped' : 'starting again' }
+      : { health: 'unhealthy', says: stopped ? whyStopped : 'starting again' }
     return { ...viewOf(name, report), restarts, canBeKilled: runs, isMine: seen.isMine?.(component) }
   })
 }

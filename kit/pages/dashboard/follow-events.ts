@@ -17,17 +17,23 @@ const MAX_MESSAGE = 500
 const OF_OWNERS = ['ScalingReplicaSet', 'SuccessfulCreate']
 const PLURALS = new Map(Object.values(resources).map(({ kind, plural }) => [kind, plural]))
 
+/** Something that the dashboard has just noticed by itself. */
+export type OwnMark = Omit<Mark, 'number' | 'time' | 'cause'>
+
 /** Returns a function that takes all Events that exist now, and returns the newest marks, oldest first. */
-export function followEvents(): (events: readonly Stored<CoreEvent>[]) => readonly Mark[] {
+export function followEvents(): (events: readonly Stored<CoreEvent>[], own?: readonly OwnMark[]) => readonly Mark[] {
   let marks: Mark[] = []
   let seen = new Set<string>()
   let count = 0
-  return (events) => {
+  return (events, own = []) => {
     const fresh = events.filter((event) => !seen.has(versionOf(event)))
     seen = new Set(events.map(versionOf))
     // Times are in whole seconds.
     fresh.sort((a, b) => secondOf(a) - secondOf(b) || revisionOf(a) - revisionOf(b))
     for (const event of fresh.slice(-KEPT_MARKS)) marks = [...marks, markOf(event, count++, marks)].slice(-KEPT_MARKS)
+    for (const mark of own) {
+      marks = [...marks, { ...mark, number: count++, ...timesOf(mark.atMs, marks) }].slice(-KEPT_MARKS)
+    }
     return marks
   }
 }
@@ -48,7 +54,6 @@ function markOf(event: Stored<CoreEvent>, number: number, earlier: readonly Mark
     earlier.findLast((mark) => mark.about === about && mark.label === 'Started'),
   )
   const said = isStarting ? 'A probe came before the program was ready, as is usual at a start' : message
-  const atMs = secondOf(event) * 1000
   return {
     number,
     by,
@@ -57,10 +62,13 @@ function markOf(event: Stored<CoreEvent>, number: number, earlier: readonly Mark
     label: isStarting ? 'Probed' : (event.reason ?? ''),
     kind: event.type === 'Warning' && !isStarting ? 'warning' : 'event',
     sentence: `${kind} ${kind === 'Pod' ? shortPodName(name) : name}: ${said} (${componentTitle(by)})`,
-    // A timeline only goes forward, whatever the clocks of the components say.
-    atMs: Math.max(atMs, earlier.at(-1)?.atMs ?? 0),
-    time: new Date(atMs).toTimeString().slice(0, 8),
+    ...timesOf(secondOf(event) * 1000, earlier),
   }
+}
+
+/** A timeline only goes forward, whatever the clocks of the components say. */
+function timesOf(atMs: number, earlier: readonly Mark[]): Pick<Mark, 'atMs' | 'time'> {
+  return { atMs: Math.max(atMs, earlier.at(-1)?.atMs ?? 0), time: new Date(atMs).toTimeString().slice(0, 8) }
 }
 
 /** The kubelet probes a new container at once, and reports a failure also if the program only needs a moment to start. */

@@ -8,6 +8,7 @@ import { type ClusterDirectory, readJsonFile } from '#cluster/data/cluster-direc
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { killComponent } from '#cluster/operations/control-component.ts'
+import { switchNodeOff, switchNodeOn } from '#cluster/operations/node-power.ts'
 import { noSuchComponent } from '#cluster/processes/running-state.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { isPart } from '#course/runner/reports/running-parts.ts'
@@ -30,6 +31,7 @@ export function localProcesses(directory: ClusterDirectory): Processes {
     },
     isMine: ({ code }) => code?.functions.some(isPart) ?? false,
     notices: () => heldBackLabs(state()).map((lab) => describeHeldBack(lab, directory.name)),
+    nodesOff: () => state()?.nodesOff ?? [],
     isAlive(pid) {
       // A process in a container lives as long as its supervisor lists it.
       const { container, supervisorPid = pid } = state() ?? {}
@@ -37,6 +39,8 @@ export function localProcesses(directory: ClusterDirectory): Processes {
     },
     askMembers: async () => etcd?.ask(),
     kill: (component) => killComponent(directory, component),
+    switchOff: (node) => switchNodeOff(directory, node),
+    switchOn: (node) => switchNodeOn(directory, node),
     log(component) {
       const known = Object.keys(state()?.components ?? {})
       // The name becomes part of a path.

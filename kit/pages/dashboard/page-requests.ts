@@ -17,6 +17,7 @@ export type PageRequest =
   | ({ readonly do: 'logs'; readonly container: string } & ObjectAddress)
   | ({ readonly do: 'scale'; readonly replicas: number } & ObjectAddress)
   | { readonly do: 'component-log' | 'kill'; readonly component: string }
+  | { readonly do: 'switch-off' | 'switch-on'; readonly node: string }
 
 export interface Details {
   /** The object as YAML. */
@@ -63,6 +64,9 @@ export function parsePageRequest(sent: unknown): PageRequest {
     case 'component-log':
     case 'kill':
       return { do: request.do, component: text('component') }
+    case 'switch-off':
+    case 'switch-on':
+      return { do: request.do, node: text('node') }
     default:
       throw new TypeError('The server does not know this request.')
   }

@@ -166,6 +166,10 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     ])
   })
 
+  it("has the site's font", async () => {
+    expect(await page.evaluate("document.fonts.load('1em Inter').then(({ length }) => length)")).toBe(1)
+  })
+
   it('kills, scales, reads a log and deletes', async () => {
     await page.focus('.kube-scheduler .box')
     await page.keyboard.press('Enter')

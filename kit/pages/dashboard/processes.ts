@@ -13,11 +13,16 @@ export interface Processes {
   isMine?(component: ComponentState): boolean
   /** What the learner must know about the code that runs. */
   notices?(): NonNullable<ClusterView['notices']>
+  /** The names of the nodes that are switched off. */
+  nodesOff(): readonly string[]
   isAlive(pid: number): boolean
   /** By the member's name. Undefined if the member cannot be asked. */
   askMembers(): Promise<ReadonlyMap<string, MemberReport | undefined> | undefined>
   /** Says what happened, in a sentence. Throws if there is no such process. */
   kill(component: string): string | Promise<string>
+  /** Each says what happened. Throws if there is no such node. */
+  switchOff(node: string): Promise<string>
+  switchOn(node: string): Promise<string>
   /** The end of its log. */
   log(component: string): string
   close(): void

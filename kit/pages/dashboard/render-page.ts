@@ -1,4 +1,4 @@
-/** The dashboard's page: the view that the site has, too, with the newest Events beside it. */
+/** The dashboard's page: the view that the site has, too, with the newest Events and outages beside it. */
 import { renderPage } from '../picture/render-page.ts'
 
 /** @param name of the cluster */
@@ -7,6 +7,7 @@ export function renderDashboard(name: string): string {
     title: `Cluster ${name}`,
     bar: '<h2>Components, nodes and pods</h2>',
     side: { label: 'What happened', html: '<ol id="happenings" class="story"></ol>' },
+    hasFonts: true,
     script: new URL('./page/main.ts', import.meta.url),
   })
 }

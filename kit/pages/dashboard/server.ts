@@ -37,10 +37,10 @@ export interface DashboardServer extends RunningComponent {
 
 const MAX_BODY_BYTES = 10_000
 
-/** The pages bring their own code and styles; nothing else is loaded, and no other page may frame them. */
+/** The pages bring their own code, styles and fonts; nothing else is loaded, and no other page may frame them. */
 const HEADERS = {
   'content-security-policy':
-    "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+    "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
   'referrer-policy': 'no-referrer',
   'x-content-type-options': 'nosniff',
   'cache-control': 'no-store',

@@ -8,10 +8,10 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { pause, systemClock } from '#kit/contracts/clock.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { describeObjects, type List, SHOWN_RESOURCES } from '../picture/describe-objects.ts'
-import { type Outage, withOutage } from '../picture/overview.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { describeComponents, type MemberReport } from './describe-components.ts'
 import { followEvents } from './follow-events.ts'
+import { followOutages } from './follow-outages.ts'
 import type { Processes } from './processes.ts'
 
 const ASK_EVERY_MS = 1_000
@@ -27,8 +27,6 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
   let problem: string | undefined
   let collecting: NodeJS.Timeout | undefined
   let current = ''
-  let outages: readonly Outage[] = []
-  const knownRestarts = new Map<string, number>()
   let hasAsked = false
   const follow = <T>(resource: Resource, namespace?: string) =>
     startListWatch<T>({
@@ -42,6 +40,7 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
   const leases = follow<Lease>(resources.leases, 'kube-system')
   const events = follow<CoreEvent>(resources.coreEvents)
   const marksOf = followEvents()
+  const outagesOf = followOutages()
   void keepAsking()
 
   function changed(): void {
@@ -70,7 +69,9 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
 
   function view(): ClusterView {
     const nowMs = systemClock.now()
+    const nodesOff = processes?.nodesOff() ?? []
     const components = describeComponents({
+      nodesOff,
       members,
       problem,
       nowMs,
@@ -82,15 +83,14 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
       isAlive: (pid) => processes?.isAlive(pid) ?? false,
     })
     // Before the first answers, a component only seems to be out.
-    for (const { name, state } of hasAsked ? components : [])
-      outages = withOutage(outages, name, state === 'down', nowMs)
-    for (const { name, restarts } of components) {
-      // A killed component can be back before the next look at it. That was an outage, too.
-      if (restarts > (knownRestarts.get(name) ?? restarts)) outages = withOutage(outages, name, true, nowMs)
-      knownRestarts.set(name, restarts)
-    }
+    const { outages, marks: ownMarks } = hasAsked ? outagesOf(components, nowMs) : { outages: [], marks: [] }
+    const marks = marksOf(events.list(), ownMarks)
+    const objects = describeObjects(list)
+    const nodes = objects.nodes.map((node) =>
+      nodesOff.includes(node.name) ? { ...node, machine: 'off' as const } : node,
+    )
     const notices = processes?.notices?.()
-    return { name, problem, notices, components, ...describeObjects(list), marks: marksOf(events.list()), outages }
+    return { name, problem, notices, components, ...objects, nodes, marks, outages }
   }
 
   return {

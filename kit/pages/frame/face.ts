@@ -35,3 +35,11 @@ export function faceFiles(root: string): Map<string, string | Buffer> {
   if (existsSync(join(root, PREVIEW))) files.set('preview.png', readFileSync(join(root, PREVIEW)))
   return files
 }
+
+/** For a page outside the site: replaces the addresses of the fonts in these styles with their data. */
+export function withFontsInside(styles: string, root: string): string {
+  const files = faceFiles(root)
+  return styles.replace(/url\("(fonts\/[\w-]+\.woff2)"\)/g, (_address, name: string) => {
+    return `url("data:font/woff2;base64,${files.get(name)!.toString('base64')}")`
+  })
+}

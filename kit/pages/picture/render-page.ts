@@ -3,8 +3,10 @@
  */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { withFontsInside } from '../frame/face.ts'
 import type { Recording } from './recording.ts'
 import { type ViewParts, viewMarkup } from './view-markup.ts'
 
@@ -13,6 +15,8 @@ interface Page extends ViewParts {
   readonly script: URL
   /** For the script, which finds it as JSON in the element `#data`. */
   readonly data?: unknown
+  /** Whether the site's fonts are inside it, too. They are left out of pages that people send as files. */
+  readonly hasFonts?: boolean
 }
 
 const STYLES = [
@@ -23,17 +27,18 @@ const STYLES = [
   './page/list.css',
 ]
 
-export function renderPage({ title, script, data = null, ...parts }: Page): string {
+export function renderPage({ title, script, data = null, hasFonts, ...parts }: Page): string {
   const code = bundlePage(script)
   const hash = createHash('sha256').update(code).digest('base64')
-  const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; connect-src 'self'`
+  const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; font-src data:; connect-src 'self'`
+  const styles = STYLES.map((path) => readFileSync(new URL(path, import.meta.url), 'utf8')).join('')
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <title>${escapeHtml(title)} · Brain &amp; Muscle</title>
-<style>${STYLES.map((path) => readFileSync(new URL(path, import.meta.url), 'utf8')).join('')}</style>
+<style>${hasFonts ? withFontsInside(styles, repositoryRoot) : styles}</style>
 <body class="screen menu">
 <header><h1 class="page-title">${escapeHtml(title)}</h1></header>
 <div class="columns"><main>

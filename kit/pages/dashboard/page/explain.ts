@@ -17,6 +17,8 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
   if (balancer) return { ...known, actions: balancer.urls.map((href) => ({ label: `Open ${href}`, href })) }
   const address = addressOfId(id)
   if (!address) return known
+  // The switch works without the API server, too.
+  const switches = address.resource === 'nodes' ? switchActions(address.name, cluster) : []
   try {
     const { text, events, containers } = await ask<Details>({ do: 'details', ...address })
     const replicas = cluster.objects.find((object) => object.id === id)?.replicas
@@ -26,14 +28,17 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
     )
     return {
       ...known,
-      actions: address.resource === 'pods' ? podActions(address, containers) : scaleActions(address, replicas),
+      actions:
+        address.resource === 'pods'
+          ? podActions(address, containers)
+          : [...switches, ...scaleActions(address, replicas)],
       sources: [
         { title: 'All Events', text: lines.join('\n') || 'No Events.' },
         { title: 'YAML', text },
       ],
     }
   } catch (error) {
-    return { ...known, facts: [(error as Error).message] }
+    return { ...known, actions: switches, facts: [(error as Error).message] }
   }
 }
 
@@ -45,6 +50,15 @@ function stateOf({ health, says, restarts, isMine }: ComponentView): string {
 function componentActions({ name: component, canBeKilled }: ComponentView): Action[] {
   const log: Action = { label: 'Log', request: { do: 'component-log', component } }
   return canBeKilled ? [log, { label: 'Kill', request: { do: 'kill', component } }] : [log]
+}
+
+/** Only a node whose components are processes of this machine has a switch. */
+function switchActions(node: string, { nodes, components }: ClusterView): Action[] {
+  if (nodes.some(({ name, machine }) => name === node && machine === 'off')) {
+    return [{ label: 'Switch on', request: { do: 'switch-on', node } }]
+  }
+  const isLocal = components.some((component) => component.node === node && component.canBeKilled)
+  return isLocal ? [{ label: 'Switch off', request: { do: 'switch-off', node } }] : []
 }
 
 function podActions(address: ObjectAddress, containers: readonly string[]): Action[] {

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest'
+import { programOf } from '#cluster/components/component-list.ts'
+import type { ComponentView } from './cluster-view.ts'
+import { followOutages } from './follow-outages.ts'
+
+const running = (name: string, more: Partial<ComponentView> = {}): ComponentView => {
+  return {
+    name,
+    program: programOf(name),
+    state: 'running',
+    health: 'healthy',
+    says: 'runs',
+    restarts: 0,
+    canBeKilled: true,
+    ...more,
+  }
+}
+const stopped = (name: string) => running(name, { state: 'down', says: 'stopped' })
+const withoutLeader = (name: string) => running(name, { state: 'down', says: 'has no leader', isLeader: false })
+const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3']
+
+function follow() {
+  const update = followOutages()
+  return (seconds: number, components: ComponentView[]) =>
+    update(components, seconds * 1000).marks.map(({ sentence }) => sentence)
+}
+
+it("names the loss of etcd's majority once, and says how long it lasted", () => {
+  const newsAt = follow()
+  const healthy = MEMBERS.map((name) => running(name))
+  expect(newsAt(0, healthy)).toEqual([])
+  expect(newsAt(5, [stopped('etcd-1'), ...healthy.slice(1)])).toEqual(['etcd-1 is down: stopped'])
+  const minority = [stopped('etcd-1'), stopped('etcd-2'), withoutLeader('etcd-3')]
+  expect(newsAt(10, minority).at(-1)).toMatch(/^etcd has no majority: 1 of 3 members answers/)
+  expect(newsAt(11, minority)).toEqual([])
+  expect(newsAt(70, healthy).at(-1)).toBe('etcd has a majority again, after 60 seconds')
+})
+
+it('does not take an election for the loss of the majority', () => {
+  expect(follow()(0, MEMBERS.map(withoutLeader)).join()).not.toContain('majority')
+})
+
+it('notices a restart between two looks', () => {
+  const newsAt = follow()
+  const restarted = [running('kube-scheduler', { restarts: 1 })]
+  newsAt(0, [running('kube-scheduler')])
+  expect(newsAt(1, restarted)).toEqual(['The scheduler is down: its process has ended'])
+  expect(newsAt(2, restarted)).toEqual(['The scheduler is back, after 1 second'])
+})
+
+it('gives no duration for an outage that began before its first look', () => {
+  const newsAt = follow()
+  newsAt(0, [stopped('kubelet-node-2')])
+  expect(newsAt(9, [running('kubelet-node-2')])).toEqual(['kubelet node-2 is back'])
+})
