@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
+import { LOCK_FILE } from '#kit/system/folder-lock.ts'
 import { isJunk } from '#kit/system/junk-files.ts'
 import { listSome } from '../../checker/grade/change-questions.ts'
 import { decisionsFile, type Flags } from './flags.ts'
-import { LOCK_FILE } from './lock.ts'
 
 const GIT_TIMEOUT_MS = 10_000
 

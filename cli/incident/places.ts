@@ -11,7 +11,6 @@ export const KUBECONFIG = join(FOLDER, 'kubeconfig')
 export const SERVER_LOG = join(FOLDER, 'server.log')
 /** Holds an `Opened`. */
 export const OPENED = join(FOLDER, 'opened.json')
-export const LOCK = join(FOLDER, 'lock')
 export const PROGRAMS = join(FOLDER, 'programs')
 
 /** The incident that was started last. Its server may have ended since. */
