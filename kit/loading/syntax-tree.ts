@@ -10,16 +10,28 @@ export interface Node {
   readonly loc: { readonly start: { readonly line: number; readonly column: number } }
   readonly name?: string
   readonly operator?: string
+  readonly kind?: string | undefined
+  /** That of a literal, or the node of a property's value. */
+  readonly value?: unknown
   readonly await?: boolean
+  readonly computed?: boolean
+  readonly static?: boolean
   readonly optional?: boolean
   readonly argument?: Node
   readonly arguments?: readonly Node[]
   readonly body?: Node
   readonly callee?: Node
+  readonly declaration?: Node
+  readonly declarations?: readonly Node[]
+  readonly elements?: readonly (Node | null)[]
+  readonly expression?: Node
   readonly id?: Node | null
+  readonly init?: Node | null
   readonly key?: Node
   readonly left?: Node
   readonly object?: Node
+  readonly parameter?: Node
+  readonly properties?: readonly Node[]
   readonly property?: Node
   readonly right?: Node
 }
@@ -33,9 +45,14 @@ export interface Visit {
 /** Puts code before and after a node. */
 export type Wrap = (node: Node, before: string, after: string) => void
 
-/** Throws Babel's SyntaxError, which has the place in `loc`. */
-export function parseSyntaxTree(text: string): object {
-  return parse(text, { sourceType: 'module', plugins: ['typescript'], attachComment: false }).program
+/**
+ * Throws Babel's SyntaxError, which has the place in `loc`.
+ *
+ * @param isLenient accepts mistakes that leave the structure clear, such as a private name that is not declared
+ */
+export function parseSyntaxTree(text: string, { isLenient = false } = {}): object {
+  return parse(text, { sourceType: 'module', plugins: ['typescript'], attachComment: false, errorRecovery: isLenient })
+    .program
 }
 
 /** Calls `insert` for each node, the outer ones first. A text with a syntax error stays as it is. */

@@ -4,7 +4,9 @@
  * What these parts need comes along: the solution's helpers and imports. The learner's code cannot call these helpers by
  * their names.
  */
+
 import MagicString from 'magic-string'
+import { ownerOf } from '#loading/stand-ins.ts'
 import { type Declaration, type ParsedFile, parseFile, parseOwnFile, sourceText } from './declarations.ts'
 import { bindingsOf, printImports } from './import-text.ts'
 import { rename } from './rename.ts'
@@ -31,7 +33,7 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
   ])
   for (const declaration of neededBy(symbols, solution, taken)) {
     const text = `\n${sourceText(solution, declaration)}\n`
-    const [ownerName] = declaration.symbol.split('.')
+    const ownerName = ownerOf(declaration.symbol)
     const owner = own.declarations.find(({ symbol, kind }) => symbol === ownerName && kind === 'class')
     if (declaration.kind !== 'member') output.append(text)
     else if (owner) output.appendLeft(owner.end - 1, text)
@@ -48,8 +50,7 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
  */
 function collidingNames(solution: ParsedFile, own: ParsedFile): Set<string> {
   const meanings = new Map([...importsOf(own), ...own.declarations.map((each) => textOf(own, each))])
-  const hasParts = (name: string) =>
-    solution.declarations.some(({ symbol, lab }) => lab && symbol.split('.')[0] === name)
+  const hasParts = (name: string) => solution.declarations.some(({ symbol, lab }) => lab && ownerOf(symbol) === name)
   const helpers = solution.declarations
     .filter(({ symbol, kind }) => (kind === 'function' || kind === 'variable') && !hasParts(symbol))
     .map((each) => textOf(solution, each))

@@ -6,6 +6,7 @@
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { LOOP_LIMIT_MS, type LoopPlace } from '#loading/loop-limit.ts'
+import { ownerOf } from '#loading/stand-ins.ts'
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import type { Figure } from '../demos/figure.ts'
@@ -238,9 +239,8 @@ export function passedParts({
   const calledBy = (some: readonly TestOutcome[]) => new Set(some.flatMap(({ called }) => called ?? []))
   const good = calledBy(tests.filter(({ state }) => state === 'passed'))
   const suspect = calledBy(mistakesOf(tests))
-  const ownerOf = ({ symbol }: Part) => symbol.split('.')[0]
-  const unfinished = new Set(parts.filter(({ written }) => !written).map(ownerOf))
-  return parts.filter((part) => !unfinished.has(ownerOf(part)) && good.has(part.symbol) && !suspect.has(part.symbol))
+  const unfinished = new Set(parts.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
+  return parts.filter(({ symbol }) => !unfinished.has(ownerOf(symbol)) && good.has(symbol) && !suspect.has(symbol))
 }
 
 /**

@@ -9,7 +9,7 @@
  * Guarantee: the code never has our version of a part that is judged.
  */
 import { memoize } from '#kit/memoize.ts'
-import { withStandIns } from '#loading/stand-ins.ts'
+import { ownerOf, withStandIns } from '#loading/stand-ins.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import type { Lab } from '../../catalog.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
@@ -119,7 +119,7 @@ export function isDeclared(code: LabCode, { file, symbol }: Placed): boolean {
 export function isPresent(code: LabCode, part: Placed): boolean {
   const declared = declaredIn(code, part.file)
   if (!declared) return false
-  const owner = part.symbol.split('.')[0]!
+  const owner = ownerOf(part.symbol)
   return declared.includes(owner) ? declared.includes(part.symbol) : publicNames(code.read(part.file)).includes(owner)
 }
 
@@ -127,7 +127,7 @@ export function isPresent(code: LabCode, part: Placed): boolean {
 export function lacksExport(code: LabCode, { file, symbol }: Placed): boolean {
   if (!declaredIn(code, file) || code.read(file).includes('export *')) return false
   const own = publicNames(code.read(file))
-  const owner = symbol.split('.')[0]!
+  const owner = ownerOf(symbol)
   // The methods of a class that has moved to another file are not known here.
   const isThere = own.includes(symbol) || (own.includes(owner) && isPresent(code, { file, symbol }))
   return !isThere && publicNames(code.read(solutionFile(file))).includes(symbol)
@@ -158,7 +158,7 @@ const publicNames = memoize((text): readonly string[] => {
   const exported = new Set(values.filter(({ start }) => text.startsWith('export', start)).map(({ symbol }) => symbol))
   const listed = statements.flatMap((each) => (each.type === 'ExportNamedDeclaration' ? each.specifiers : []))
   return [
-    ...values.map(({ symbol }) => symbol).filter((symbol) => exported.has(symbol.split('.')[0]!)),
+    ...values.map(({ symbol }) => symbol).filter((symbol) => exported.has(ownerOf(symbol))),
     ...listed.map(({ exported }) => text.slice(exported.start, exported.end)),
   ]
 }, MAX_REMEMBERED_LENGTH)

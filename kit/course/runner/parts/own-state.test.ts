@@ -28,6 +28,10 @@ it.each([
   ['a field that a constructor sets', queue('constructor() { this.changes = 0 }', 'this.changes')],
   ['a parameter property', queue('constructor(private changes = 0) {}', 'this.changes')],
   ['a field that its first use creates', queue('', "(this as any)['changes']")],
+  [
+    'a field that is assigned as an object',
+    queue('constructor() { Object.assign(this, { changes: 0 }) }', 'this.changes'),
+  ],
   ['a static field', queue('static changes = 0', 'Queue.changes')],
   ['a variable', queue('', 'changes', 'let changes = 0')],
   ['an object', queue('', 'state.changes', 'const state = { changes: 0 }')],
@@ -54,8 +58,14 @@ it('does not take our field for state of the learner, even if its # is missing',
   expect(ownStateOf(codeOf(SOLUTION.replace('return this.#moves', 'return this.moves')), tasks)).toEqual([])
 })
 
+it('finds no state in the text of a string, and reads a file with a private name that is not declared', () => {
+  const withString = SOLUTION.replace('pop() {', "pop() { console.log('this.count = 0');")
+  expect(ownStateOf(codeOf(withString), tasks)).toEqual([])
+  expect(ownStateOf(codeOf(queue('', 'this.#count')), tasks)).toEqual(['this.#count'])
+})
+
 it('changes the minified solution of an edition, too', () => {
   const minified = 'export class Queue{#moves=0;add(){}move(){this.#moves++}pop(){return this.#moves}}'
   const mixed = withOurParts(codeOf(queue('#n = 0', 'this.#n'), minified), [tasks[1]!])
-  expect(mixed?.get(FILE)).toContain('get #moves() { return this.#n ??= 0; }')
+  expect(mixed?.get(FILE)).toContain('get #moves() { return this.#n ??= 0 }')
 })

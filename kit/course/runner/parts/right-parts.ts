@@ -4,6 +4,7 @@
  *
  * Parts that pass together are right, too. That saves runs, and lets the methods of a class store their data as they like.
  */
+import { ownerOf } from '#loading/stand-ins.ts'
 import type { Placed } from './judged-code.ts'
 
 /** @param passes runs the tests with these parts of the learner's, and ours for the rest of the step */
@@ -12,11 +13,10 @@ export async function findRightParts<Part extends Placed>(
   passes: (own: readonly Part[]) => Promise<boolean>,
 ): Promise<Part[]> {
   if (written.length === 0 || (await passes(written))) return [...written]
-  const ownerOf = ({ symbol }: Part) => symbol.split('.')[0]
-  const owners = [...new Set(written.map(ownerOf))]
+  const owners = [...new Set(written.map(({ symbol }) => ownerOf(symbol)))]
   const groups =
     owners.length > 1
-      ? owners.map((owner) => written.filter((part) => ownerOf(part) === owner))
+      ? owners.map((owner) => written.filter((part) => ownerOf(part.symbol) === owner))
       : written.map((part) => [part])
   const right: Part[] = []
   for (const group of groups.length > 1 ? groups : []) right.push(...(await findRightParts(group, passes)))

@@ -1,6 +1,8 @@
 /** The parts to write, each with a link to its place, and a mark that tells how far it is. */
+
 import type { Step } from '#course/catalog.ts'
 import { nextPart, partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
+import { ownerOf } from '#loading/stand-ins.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
 import type { SourcePlace } from '../../course-data/source-address.ts'
 import { button, html } from '../../elements.ts'
@@ -61,7 +63,6 @@ export function createPartList(
     writtenSymbols(): string[] {
       const texts = labTexts()
       const all = writtenParts(data.tasks, (file) => texts[file])
-      const ownerOf = (symbol: string) => symbol.split('.')[0]
       const unwritten = new Set(all.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
       return parts(texts).flatMap(({ symbol }) => (unwritten.has(ownerOf(symbol)) ? [] : symbol))
     },
