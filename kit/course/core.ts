@@ -2,7 +2,7 @@
  * The way through a lab: first its core, and then whichever extensions one likes. The terminal, the pages and the guides
  * all take the order and the words from here.
  */
-import { courseSteps, type FirstTask, type Lab, type Step } from './catalog.ts'
+import { courseSteps, type Lab, type Step } from './catalog.ts'
 
 /** The numbers of the labs, in the order that we suggest to builders. The book reads them from 1 to 6. */
 const SUGGESTED_ORDER = [3, 4, 5, 6, 2, 1]
@@ -45,20 +45,6 @@ export function inSuggestedOrder(labs: readonly Lab[]): Lab[] {
 export function labAfter(labs: readonly Lab[], lab: Lab): Lab | undefined {
   const ordered = inSuggestedOrder(labs)
   return ordered[ordered.findIndex(({ number }) => number === lab.number) + 1]
-}
-
-/** The lab's first task, if it is a part of this step. */
-export function firstTaskIn({ core }: Lab, { id, hints }: Step): FirstTask | undefined {
-  // A teacher may have put another step first.
-  const hasPart = hints.some(({ symbol }) => symbol === core.firstTask?.part)
-  return id === core.steps[0] && hasPart ? core.firstTask : undefined
-}
-
-/** The summary of a step at that milestone. */
-export const FIRST_TASK_DONE = 'your first task is done'
-
-export function firstTaskSentence({ goal, minutes }: FirstTask): string {
-  return `Your first task: ${goal} (about ${minutes} minutes)`
 }
 
 /** Runs the learner's code of a lab in a real cluster. */

@@ -2,7 +2,7 @@
 import { ownerOf } from '#loading/stand-ins.ts'
 import { findStubCalls, type StubCall, textAround } from '#loading/stub-calls.ts'
 import type { Lab, Step } from '../../catalog.ts'
-import { firstTaskIn } from '../../core.ts'
+import { firstTaskIn } from '../../first-task.ts'
 import type { Task } from '../../stubs/generate-stub.ts'
 import type { Part, StepOutcome } from '../outcomes/outcome.ts'
 

@@ -1,6 +1,7 @@
 /** The two moments of a lab's first task that get a report of their own: before it is begun, and when it is done. */
 import type { FirstTask, Lab } from '../../catalog.ts'
-import { firstTaskSentence, startCommand } from '../../core.ts'
+import { startCommand } from '../../core.ts'
+import { firstTaskSentence } from '../../first-task.ts'
 import { padEnd } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { Part, StepOutcome } from '../outcomes/outcome.ts'

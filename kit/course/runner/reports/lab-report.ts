@@ -2,7 +2,8 @@
 
 import { counted } from '#kit/counted.ts'
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
-import { FIRST_TASK_DONE, timeOf } from '../../core.ts'
+import { timeOf } from '../../core.ts'
+import { FIRST_TASK_DONE } from '../../first-task.ts'
 import { indent, printable, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { Figure } from '../demos/figure.ts'

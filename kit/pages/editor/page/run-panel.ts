@@ -1,6 +1,6 @@
 /** Run and Stop, and the verdict and the tests of the last run. */
 import type { Step } from '#course/catalog.ts'
-import { firstTaskIn, firstTaskSentence } from '#course/core.ts'
+import { firstTaskIn, firstTaskSentence } from '#course/first-task.ts'
 import type { AskTypes } from '../../code/page/language-client.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
 import { type SourcePlace, sourceAddress } from '../../course-data/source-address.ts'

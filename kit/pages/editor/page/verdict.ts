@@ -1,6 +1,6 @@
 /** The line that says how the step stands. After a reload, it says what the last run has found. */
 import type { Step } from '#course/catalog.ts'
-import { FIRST_TASK_DONE } from '#course/core.ts'
+import { FIRST_TASK_DONE } from '#course/first-task.ts'
 import type { Texts } from '../../course-data/lab-data.ts'
 import { html } from '../../elements.ts'
 import { hasSeen, readResult } from '../../saved-work/page/saved-results.ts'
