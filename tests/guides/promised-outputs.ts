@@ -93,7 +93,7 @@ export const PROMISED_OUTPUTS = {
     '4.9 Predict': { 'kubectl get service front': [/LoadBalancer +\S+ +\d/, /loadBalancer: \{\}/] },
     '4.9 Experiment': {
       'kubectl describe service': /http:\/\/localhost:\d+.*\(Proxy\)/s,
-      'docker ps': [/balancer-front/, /^CONTAINER.*\n$/],
+      'docker ps': [/balancer-front/, /NAMES\n$/],
       'for i in': [/failed/, /^ *20 answered\n$/],
       'kubectl get service front': /load-balancer-cleanup/,
       curl: /answered/,

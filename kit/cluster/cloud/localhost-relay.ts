@@ -7,7 +7,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
-import { planBalancer } from '#controllers/given/cloud/balancer-spec.ts'
+import { planListeners } from '#controllers/given/cloud/balancer-spec.ts'
 import { addressOf, URL_ANNOTATION } from '#controllers/given/cloud/finalizer.ts'
 import type { Service, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -93,6 +93,6 @@ export function startLocalhostRelay(options: RelayOptions): RunningComponent {
 function routesOf(service: Stored<Service>, container: string | undefined): Route[] {
   if (service.spec?.type !== 'LoadBalancer') return []
   const address = addressOf(service) === container ? container : undefined
-  const listeners = planBalancer(service, []).spec?.listeners ?? []
+  const { listeners } = planListeners(service)
   return listeners.map(({ port }) => ({ key: `${service.metadata.uid}:${port}`, port, address }))
 }

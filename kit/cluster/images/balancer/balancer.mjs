@@ -51,7 +51,10 @@ async function followSpec() {
     if (existsSync(nextFile)) renameSync(nextFile, takenFile)
     if (!existsSync(takenFile)) continue
     try {
-      await apply(JSON.parse(readFileSync(takenFile, 'utf8')))
+      const next = JSON.parse(readFileSync(takenFile, 'utf8'))
+      // If the next one is applied only in part, the old one is not in effect either.
+      rmSync(specFile, { force: true })
+      await apply(next)
       renameSync(takenFile, specFile)
     } catch (error) {
       console.error(`The new spec is not in effect: ${error}`)

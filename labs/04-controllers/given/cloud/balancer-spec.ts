@@ -16,7 +16,7 @@ export interface BalancerPlan {
   readonly warnings: readonly string[]
 }
 
-export const MAX_LISTENERS = 10
+const MAX_LISTENERS = 10
 /** The port of kube-proxy's own health check. */
 const HEALTHZ_PORT = 10_256
 const EXCLUDE_NODE = 'node.kubernetes.io/exclude-from-external-load-balancers'
@@ -47,7 +47,7 @@ export function planBalancer(service: Service, nodes: readonly Node[]): Balancer
   return { spec, warnings }
 }
 
-function planListeners({ spec }: Service): Pick<BalancerSpec, 'listeners'> & { warnings: string[] } {
+export function planListeners({ spec }: Service): Pick<BalancerSpec, 'listeners'> & { warnings: string[] } {
   const listeners: { port: number; nodePort: number }[] = []
   const leftOut = new Map<string, string[]>()
   for (const { port, protocol = 'TCP', nodePort = 0 } of spec?.ports ?? []) {
