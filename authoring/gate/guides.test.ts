@@ -8,12 +8,10 @@ import { isSupported, SUPPORTED } from '#cli/node-version.mjs'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { guideSection, readCatalog } from '#course/catalog.ts'
-import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
+import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { chapterFilesOf } from '#course/guides/reading-path.ts'
-import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
-import { harmLines } from '#course/runner/reports/lab-report.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
-import { createPaint } from '#course/terminal/paint.ts'
+import { TO_LAB, TO_LESSONS } from '#course/ways-in.mjs'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { readBook } from '#pages/book/book.ts'
@@ -175,21 +173,21 @@ describe('the README', () => {
   const fenced = (language: string, number = 1) => readme.split(`\`\`\`${language}\n`)[number]!.split('```')[0]!
 
   it('shows the beginning of a real stub', () => {
-    const stub = generateStubTree(root, '04-controllers').files.get('replicaset/reconcile.ts')
+    const stub = generateStubTree(root, '03-scheduler').files.get('filters/resources.ts')
     expect(stub).toContain(fenced('ts').split('…')[0])
   })
 
-  it('shows the obvious code of step 4.3, and lines of the report that it gets', () => {
-    // figures.test.ts checks that the guide's code and its recorded run are up to date.
-    const guide = 'labs/04-controllers/README.md'
-    expect(readFileSync(join(root, guide), 'utf8')).toContain(
-      `<!-- obvious: 4.3 -->\n\`\`\`ts\n${fenced('ts', 2)}\`\`\``,
-    )
-    const harm = JSON.parse(readFileSync(join(root, figuresFile(guide)), 'utf8'))['4.3 obvious']
-    const report = harmLines({ harm } as StepOutcome, createPaint(false), 80)
-      .join('\n')
-      .replace(/^ {4}/gm, '')
-    for (const excerpt of fenced('text').split('\n\n')) expect(report).toContain(excerpt)
+  it("shows the draft of lab 3's first task", () => {
+    // cli/first-task.test.ts checks the report that this draft gets.
+    const guide = readFileSync(join(root, 'labs/03-scheduler/README.md'), 'utf8')
+    expect(guide).toContain(`\`\`\`ts\n${fenced('ts', 2)}\`\`\``)
+  })
+
+  it.each(['README.md', 'labs/README.md', 'docs/labs.md'])('has the same two ways in as %s', (page) => {
+    const text = readFileSync(join(root, page), 'utf8')
+      .replace(/\[|\]\(.*?\)/g, '')
+      .replace(/\s+/g, ' ')
+    for (const { words } of [TO_LESSONS, TO_LAB]) expect(text).toContain(words)
   })
 
   it('links to the site only while its address is set', () => {

@@ -7,7 +7,6 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { stepsIn } from './teaching-page.ts'
 
 const labs = readCatalog()
-const workshop = readFileSync(join(root, 'docs/workshop.md'), 'utf8')
 const term = readFileSync(join(root, 'docs/teaching.md'), 'utf8')
 
 /** The cells of each row of a table that begins with a time or a week. */
@@ -20,8 +19,8 @@ function minuteOf(time: string): number {
   return Number(hours) * 60 + Number(minutes)
 }
 
-it('fills at most two thirds of each block of a workshop with exercises', () => {
-  const rows = rowsOf(workshop)
+it.each(['workshop', 'workshop-labs'])('fills at most two thirds of each block of %s.md with exercises', (page) => {
+  const rows = rowsOf(readFileSync(join(root, `docs/${page}.md`), 'utf8'))
   for (const [at, [start, block, exercises, minutes]] of rows.entries()) {
     if (!exercises) continue
     const length = minuteOf(rows[at + 1]![0]!) - minuteOf(start!)

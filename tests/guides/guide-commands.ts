@@ -208,7 +208,8 @@ function ownCluster(command: string, name: string): string {
 function commandBlocks(lab: number): Block[] {
   const folder = readdirSync(join(repositoryRoot, 'labs')).find((name) => name.startsWith(`0${lab}-`))!
   const guide = readFileSync(join(repositoryRoot, 'labs', folder, 'README.md'), 'utf8')
-  const [beginning = '', ...steps] = guide.split(/^## (?=\d+\.\d+ )/m)
+  // first-tasks.docker.test.ts follows a first task, whose cluster the reader stops at its end.
+  const [beginning = '', ...steps] = guide.replace(/^### Your first task.*?(?=^### )/ms, '').split(/^## (?=\d+\.\d+ )/m)
   return steps.flatMap((step) =>
     [...step.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)

@@ -20,7 +20,7 @@ const DOORS = [
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['workshop.html', 'Teachers', 'Teach it: a workshop of 90 minutes to two days, or a term with grades.'],
 ] as const
-const SHORTCUT = `<p class="shortcut">Its last part, <a href="${readingPage(LAST_PART.id)}">${LAST_PART.title}</a>,
+const SHORTCUT = `<p class="shortcut">The book's last part, <a href="${readingPage(LAST_PART.id)}">${LAST_PART.title}</a>,
 lets you try probes, releases, autoscaling, drains and Jobs.</p>`
 
 /** @param hasPage an edition for the classroom lacks some pages */
@@ -47,8 +47,8 @@ run a shop on it a quarter of an hour later. Or simply read how it works inside.
 <span class="notes">${TO_LESSONS.words}.</span></p>
 ${firstLab ? wayToLab(firstLab) : ''}
 </div>
-<p class="shortcut">You write TypeScript in your browser, with no installation and no account. Do you only want to read?
-<a data-continue-reading href="${book.path[0]!.file}">Read the book</a>, in about ${readingTime(book.path)}.</p>
+<p class="shortcut">You write TypeScript in your browser, with no installation and no account. Reading alone takes about
+${readingTime(book.path)}. <a data-continue-reading href="${book.path[0]!.file}">Read the book</a></p>
 ${hasPage(readingPage(LAST_PART.id)) ? SHORTCUT : ''}
 </div>
 ${livingClusterMarkup(chapters)}

@@ -11,12 +11,13 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/ Without Docker, add `--runtime fake`\./g, ''],
   [/^Without Docker, use `npm start[\s\S]*?\n\n/gm, ''],
   [/(`kubectl [^`]*`) in a second terminal/g, '$1'],
+  [/Each save runs the tests\. If one fails, `npm run lab [\d.]+`/g, 'Press *Run*. If a test fails, the report'],
   [/Each line in the second terminal/g, 'Each line of the watch'],
   [/(In|and in) a second terminal:/g, 'Then:'],
   [/In a second terminal, (create|run)/g, 'Then $1'],
   [/Run (`npm start -- --mine \d`):/g, 'In $1,'],
 ]
-/** A passage about a cluster on the learner's machine. The groups are what a page says in its place, and the passage. */
+/** A passage about a cluster on the learner's machine. A page leaves it out, or folds it below the words in its mark. */
 const WITH_KIT = /^<!-- with the kit(?:: (.+))? -->$([\s\S]*?)^<!-- \/with the kit -->$/gm
 const KIT_FOLD = '<details class="with-kit"><summary>With the kit on your machine</summary>'
 /** The programs that a page's terminal lacks. */
@@ -26,7 +27,9 @@ const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|LAB_MINE=1|SEED=\d+) /
 export function withoutShellPhrases(markdown: string, step: string | undefined): string {
   if (step === undefined) return withKitFolded(markdown)
   if (unseenSteps[step]) return markdown
-  const folded = markdown.replace(WITH_KIT, `$1\n\n${KIT_FOLD}$2</details>`)
+  const folded = markdown.replace(WITH_KIT, (_, instead: string | undefined, passage: string) =>
+    instead ? `${instead}\n\n${KIT_FOLD}${passage}</details>` : '',
+  )
   return PHRASES.reduce((text, [words, other]) => text.replace(words, other), folded)
 }
 
