@@ -3,9 +3,9 @@
  *
  * @module-tag slow
  */
-import { readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { outsideOfTests } from '#authoring/gate/command-line.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import type { Lease, Pod } from '#kit/api/objects.ts'
@@ -14,6 +14,7 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
+import { localProcesses } from '#pages/dashboard/local-processes.ts'
 import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
 import { type WatchedCluster, watchedCluster } from '#tests/testing/watched-cluster.ts'
 
@@ -21,6 +22,7 @@ const FLAGS = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
 const CYCLE = 'labs/03-scheduler/src/scheduling-cycle.ts'
 const QUEUE = 'labs/03-scheduler/src/queue.ts'
 const STORE = 'labs/02-apiserver/src/storage/object-store.ts'
+const STORE_TESTS = 'labs/02-apiserver/tests/step-3-object-store.test.ts'
 const PRECIOUS = { namespace: 'default', name: 'precious' }
 
 let root: string
@@ -38,6 +40,10 @@ afterAll(async () => {
 async function ask<Answer>(request: (client: ApiClient) => Promise<Answer>): Promise<Answer> {
   const client = createApiClient(loadKubeconfig(cluster.directory.kubeconfig))
   return request(client).finally(() => client.close())
+}
+
+function textOf(file: string): string {
+  return readFileSync(join(root, file), 'utf8')
 }
 
 /** Replaces the stub's `throw` of one part. */
@@ -96,6 +102,30 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     expect(cluster.components()['kube-scheduler']?.pid).toBe(pid)
   })
 
+  it("shows a refusal in the API server's words, and the function at fault", async () => {
+    cluster.saveWithLine(CYCLE, 'schedulePod', 'return { scheduled: true, nodeName: 0 }')
+    await cluster.says(/The API server has refused a request of kube-scheduler.*\n.*cannot unmarshal number/)
+    await cluster.says(/Step 3\.7 fails .*\n {4}.+\n {4}Fault in schedulePod \(/)
+  })
+
+  it('names an empty function, also if the rest of its step is not written', async () => {
+    writePart('labs/03-scheduler/src/filters/resources.ts', 'fitsResources', '')
+    await cluster.says(/Your fitsResources is empty[\s\S]*Fault in fitsResources \(.*\), which is empty/)
+    const stub = generateStubTree(root, '03-scheduler').files.get('filters/resources.ts')!
+    cluster.save('labs/03-scheduler/src/filters/resources.ts', stub)
+    await cluster.says(/kube-scheduler has restarted/)
+  })
+
+  it('answers a save that it does not load', async () => {
+    for (const [file, answer] of [
+      ['labs/04-controllers/src/claims.ts', /claims\.ts changed.* --mine 2,3,4,5\./],
+      ['labs/03-scheduler/given/schedule-one.ts', /schedule-one\.ts changed\. Given code is not loaded now/],
+    ] as const) {
+      cluster.save(file, `${textOf(file)}// edited\n`)
+      await cluster.says(answer)
+    }
+  })
+
   it('loads a helper file that comes after its import, but leaves a stopped component stopped', async () => {
     cluster.save(
       CYCLE,
@@ -109,6 +139,16 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     await cluster.says(/kube-scheduler stays stopped/)
     await cluster.command('start', 'kube-scheduler')
     await cluster.says(/kube-scheduler \| two/)
+  })
+
+  // On Windows, only an administrator may link a file.
+  it.skipIf(process.platform === 'win32')('follows a link', async () => {
+    writeFileSync(join(root, 'elsewhere.ts'), "console.log('three')")
+    rmSync(join(root, 'labs/03-scheduler/src/helper.ts'))
+    symlinkSync(join(root, 'elsewhere.ts'), join(root, 'labs/03-scheduler/src/helper.ts'))
+    await cluster.says(/kube-scheduler \| three/)
+    cluster.save('elsewhere.ts', "console.log('four')")
+    await cluster.says(/helper\.ts saved[\s\S]*kube-scheduler \| four/)
   })
 
   it('does not say that a saved function runs if only our stand-in would call it', async () => {
@@ -125,7 +165,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     // The kubelet contains this file, too.
     const shared = before[1]![0]![0]
     writePart(STORE, 'encodeObject', 'return JSON.stringify(object.metadata)')
-    await cluster.says(/Step 2\.3 fails .*\n.*not loaded.*npm run cluster -- load/)
+    await cluster.says(/Step 2\.3 fails .*\n.*\n.*Fault in encodeObject.*\n.*not loaded.*npm run cluster -- load/)
     cluster.save(shared, `${readFileSync(join(root, shared))}\n// edited\n`)
     await cluster.says(/not loaded/)
 
@@ -134,9 +174,46 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     await cluster.says(/kubelet-node-1 runs your new code/)
     await expect.poll(() => ask((client) => client.get(resources.configMaps, PRECIOUS))).toBeDefined()
     expect(['kube-apiserver', 'kubelet-node-1'].map(codeOfLab2)).toEqual(before)
+  })
+
+  it('takes skipped tests for no pass, and tests a helper in JavaScript', async () => {
+    const helper = 'labs/02-apiserver/src/storage/encode.js'
+    const wrong = textOf(STORE)
+    const tests = textOf(STORE_TESTS)
+    writeFileSync(join(root, helper), 'export const encode = (value) => JSON.stringify(value)')
+    writeFileSync(join(root, STORE_TESTS), tests.replace('describe(', 'describe.skip('))
+    const right = textOf('solutions/02-apiserver/storage/object-store.ts').replace('JSON.stringify(', 'encode(')
+    cluster.save(STORE, `import { encode } from './encode.js'\n${right}`)
+    await cluster.says(/Step 2\.3 has skipped tests.*\n.*\.skip from .*object-store\.test\.ts.*\n.*not loaded/)
+    writeFileSync(join(root, STORE_TESTS), tests)
+    cluster.save(STORE, textOf(STORE))
+    await cluster.says(/runs? your new code/)
+    // Without a retry: the server answers by now.
+    await ask((client) => client.get(resources.configMaps, PRECIOUS))
+
+    cluster.save(helper, "export const encode = () => '{}'")
+    await cluster.says(/Step 2\.3 fails [\s\S]*not loaded/)
+    await cluster.command('down')
+    writeFileSync(join(root, STORE), wrong)
+  })
+
+  it('waits at its start for the repair of a syntax error, and runs our lab 2 until it is asked to load', async () => {
+    const wrong = textOf(STORE)
+    writeFileSync(join(root, STORE), `${wrong}\nif (`)
+    const starting = cluster.start('--mine', '2', ...FLAGS)
+    await cluster.says(/object-store\.ts:\d+[\s\S]*when you have saved a repair/)
+    cluster.save(STORE, wrong)
+    const heldBack = 'Our code runs for all of lab 2'
+    expect(await starting).toMatch(new RegExp(`Fault in encodeObject[\\s\\S]*${heldBack}`))
+    expect(await cluster.command('status')).toContain(heldBack)
+    expect(cluster.components()['kube-apiserver']?.code?.functions).toEqual([])
+    const dashboard = localProcesses(cluster.directory)
+    onTestFinished(() => dashboard.close())
+    expect(dashboard.notices?.()).toMatchObject([{ title: expect.stringContaining(heldBack) }])
 
     await ask((client) => client.delete(resources.configMaps, PRECIOUS))
-    await cluster.command('load')
+    expect(await cluster.command('load')).toMatch(/runs? your new code|It is loaded, but/)
+    expect(await cluster.command('status')).not.toContain(heldBack)
     await cluster.says(/kube-apiserver has called your encodeObject/)
   })
 

@@ -44,6 +44,8 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   /** A file stays here until a run of its tests has come to its end. */
   const untested = new Set<string>()
   let current = new AbortController()
+  /** The load that is under way. */
+  let loading: Promise<LoadResult> | undefined
 
   async function handleSave(signal: AbortSignal, isForced: boolean): Promise<LoadResult | undefined> {
     const savedMs = performance.now()
@@ -76,7 +78,11 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   }
 
   async function load(save: Save, signal: AbortSignal): Promise<LoadResult> {
-    const result = await loader.load(save, signal)
+    const own = loader.load(save, signal)
+    loading = own
+    const result = await own.finally(() => {
+      if (loading === own) loading = undefined
+    })
     if (testsFirst && !started.stopping.aborted) recordAccepted(directory, lab, save.texts)
     return result
   }
@@ -142,10 +148,11 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     current.abort()
   })
   return {
-    loadAnyway() {
+    async loadAnyway() {
+      const earlier = await loading?.catch(() => undefined)
       // A save just before the request is part of it, and no newer one.
       changesOnDisk()
-      return startOver(true)
+      return (await startOver(true)) ?? earlier
     },
   }
 }

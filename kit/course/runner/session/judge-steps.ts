@@ -94,7 +94,7 @@ export async function judgeWithStandIns(root: string, runner: Runner, outcome: S
   )
   if (!standIns) return { ...outcome, status: 'broken' }
   const [mixed] = await judgeSteps(root, runner, [step], { standIns })
-  return mixed && !isSettled(mixed) ? { ...mixed, parts } : outcome
+  return mixed && mixed.status !== 'passed' ? { ...mixed, parts } : outcome
 }
 
 /** Why a step has passed only its second run. Undefined if the search is stopped. */
