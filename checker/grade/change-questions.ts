@@ -58,7 +58,12 @@ export function tokenOf(cause: string, subject: unknown): string {
   return `${cause}-${hashOf(subject).slice(0, 8)}`
 }
 
-export function questionAboutSetup(change: SetupChange, { submissions }: Decisions & Subject): Question {
+/** @param hasStepsInFile whether the assignment's file names the steps of this run, and no option does */
+export function questionAboutSetup(
+  change: SetupChange,
+  { submissions }: Decisions & Subject,
+  hasStepsInFile: boolean,
+): Question {
   const has = (kind: SetupCause['kind']) => change.causes.some((cause) => cause.kind === kind)
   const folder = JSON.stringify(`results-${parse(change.file ?? '2').name}`)
   const ownFolder = submissions
@@ -69,7 +74,7 @@ export function questionAboutSetup(change: SetupChange, { submissions }: Decisio
       }
   const mayBeOtherClass = has('old steps') || (has('lost decisions') && change.file !== undefined)
   return {
-    text: change.causes.map(describeSetup).join('. '),
+    text: change.causes.map((cause) => describeSetup(cause, hasStepsInFile)).join('. '),
     lines: [...(mayBeOtherClass ? [ownFolder] : []), acceptance([change])],
     isAboutClass: true,
     hidesOthers: has('old download') || has('other worksheet') || has('old worksheet'),
@@ -124,7 +129,7 @@ function questionAboutChange(change: Change, decisions: Decisions): Question {
   }
 }
 
-function describeSetup(cause: SetupCause): string {
+function describeSetup(cause: SetupCause, hasStepsInFile: boolean): string {
   switch (cause.kind) {
     case 'lost option':
       return `These steps were last graded with ${cause.flag}, which this run lacks`
@@ -139,11 +144,13 @@ function describeSetup(cause: SetupCause): string {
         : `with ${basename(cause.file!)} and other uploads`
       return `These steps were last graded ${place}. For a new assignment, change the steps`
     }
-    case 'fewer steps':
-      return (
-        `These grades were last made of more steps, and this run lacks ${listSome(cause.steps)}. Name all steps. If ` +
-        'they are under "steps" in the assignment\'s file, --step judges some of them again, and keeps the others'
-      )
+    case 'fewer steps': {
+      const fact = `These grades were last made of more steps, and this run lacks ${listSome(cause.steps)}`
+      const advice =
+        'Name all steps. If they are under "steps" in the assignment\'s file, --step judges some of them again, and ' +
+        'keeps the others'
+      return hasStepsInFile ? fact : `${fact}. ${advice}`
+    }
     case 'old worksheet':
       return `The same worksheet was filled in for ${listSome(cause.steps)}. Export and name this assignment's worksheet`
     case 'other worksheet':

@@ -57,6 +57,8 @@ export interface WrittenCell {
   values: readonly number[]
   /** The value from the platform that the instructor has chosen to keep. */
   kept?: string
+  /** The student had handed in nothing, so a 0 in this cell stands for that, until an export shows another value. */
+  wasMissing?: boolean
 }
 
 /** What was known about an upload when the instructor was asked for its `late_days`, or first gave them. */

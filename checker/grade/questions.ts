@@ -9,10 +9,11 @@ import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
 import type { Decisions, Question, ReusedDecision } from '../shared/decisions.ts'
 import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { acceptance } from './change-questions.ts'
+import { holdBack } from './disagreements.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
-import { answerAbout, pointsField } from './pasted-answers.ts'
+import { answerAbout, joinAnswers, pointsField } from './pasted-answers.ts'
 import { isListed, round, weightOf } from './weights.ts'
 
 const MAX_REASON_LENGTH = 160
@@ -22,6 +23,9 @@ const POSSIBLE_CAUSES =
   'newer test can also find a real mistake, the student may have edited the tests or given/, which does not count ' +
   "here, and a note can be forged. Read the student's report and code"
 const ASK_FOR_FILE = "If the file is the student's own, ask for it and grade again. Otherwise, decide the points"
+
+const NOTHING_BEGUN = 'Files were handed in, but none of these steps is begun in them'
+const IDLE_REPOSITORIES = 'In these repositories, none of these steps is begun'
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
   'not mixed': 'our other parts could not be put into the file',
@@ -40,13 +44,34 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
   )
   const owner = { label: "With the student's id in place of ID:", line: `owners: { ${JSON.stringify(id)}: ID }` }
   const nobody = { label: 'To leave it out:', line: `owners: { ${JSON.stringify(id)}: [] }` }
+  const held = decisions.held?.get(id) ?? []
+  const isAskedWithClass = held.some(({ text }) => text === IDLE_REPOSITORIES)
   return [
     ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner, nobody] }] : []),
     ...reused.map((each) => questionAboutReuse(each, decisions.reused!)),
     ...questionsAboutLateDays(grade, decisions),
-    ...(decisions.held?.get(id) ?? []),
-    ...questionsAboutPoints(grade, decisions, counts),
+    ...held,
+    ...(isAskedWithClass ? [] : questionsAboutPoints(grade, decisions, counts)),
   ]
+}
+
+/** A student who skips a week still has a repository. That is ordinary, so all such students are one question. */
+export function askAboutIdleRepositories(repositories: readonly SubmissionGrade[], decisions: Decisions): Decisions {
+  const idle = repositories.flatMap((grade) => {
+    const question = questionsAboutPoints(grade, decisions, true).find(({ text }) => text === NOTHING_BEGUN)
+    return question && !grade.question ? { id: grade.id, name: grade.name, lines: question.lines } : []
+  })
+  if (idle.length === 0) return decisions
+  const advice = 'To decide otherwise for somebody, delete their entry from the line that you paste.'
+  return holdBack(
+    decisions,
+    idle.map(({ id }) => id),
+    {
+      text: IDLE_REPOSITORIES,
+      details: [...idle.map(({ id, name }) => name || id), ...(idle.length > 1 ? [advice] : [])],
+      lines: idle[0]!.lines.map((_, at) => joinAnswers(idle.map(({ lines }) => lines[at]!))),
+    },
+  )
 }
 
 export function questionAboutMaximum({ id, labs }: SubmissionGrade): Question {
@@ -143,8 +168,8 @@ function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, coun
   const aboutAll = (text: string, toConfirm: string): Question => ({
     text,
     lines: [
-      answerAbout(grade.id, 'To give full points:', pointsField(fullPoints), upload),
       answerAbout(grade.id, toConfirm, 'confirmed: true', upload),
+      answerAbout(grade.id, 'To give full points:', pointsField(fullPoints), upload),
     ],
   })
   if (grade.status === 'rejected') {
@@ -158,9 +183,7 @@ function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, coun
   const questions = open.flatMap((step) => doubtsAbout(grade, step, decisions).map((text) => ({ text, lines: [] })))
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
   const isWatcher = all.some((step) => isInChapter(grade, step))
-  return isEmpty && !isWatcher && questions.length === 0
-    ? [aboutAll('Files were handed in, but none of these steps is begun in them', 'To give no points:')]
-    : questions
+  return isEmpty && !isWatcher && questions.length === 0 ? [aboutAll(NOTHING_BEGUN, 'To give no points:')] : questions
 }
 
 /** Each begins with the step's id. */

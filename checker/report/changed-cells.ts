@@ -22,10 +22,13 @@ export function compareCells(history: History, { cells, grades, steps }: GradedR
     const written: WrittenCell = { values: [], ...history.cells.get(key), steps, submitted: person.submitted }
     history.cells.set(key, written)
     const grade = byId.get(student)
+    const isZeroForMissing = written.wasMissing === true && numberIn(text) === 0
+    written.wasMissing = isZeroForMissing || (!grade && written.values.length === 0)
     const row = grade && { grade, final: finalGrade(grade, decided) }
     if (!row || !hasGrade(row) || isExcusedIn(text)) continue
     const value = pointsInCell(row.final, cell.maximum)
-    const isOurs = [...written.values, value].some((each) => explains(each, cell, row.final.maxPoints))
+    const isOurs =
+      isZeroForMissing || [...written.values, value].some((each) => explains(each, cell, row.final.maxPoints))
     // An export from before the change by hand must not undo that change.
     const foreign = isOurs ? written.kept : text
     if (foreign !== undefined && accepted.has(tokenFor('keep', key, foreign))) {
@@ -62,8 +65,9 @@ function explains(value: number, { text, maximum }: Cell, maxPoints: number): bo
   const shown = numberIn(text)
   if (shown === undefined) return !GRADE_AS_TEXT.test(text)
   const halfOfLastDigit = (number: string) => 0.5 / 10 ** (number.split(/[.,]/)[1]?.length ?? 0)
-  // "67.00" of 100 may be a rounded 66.67, but "7.00" of 10 is more likely a raised 6.67.
+  // "67" or "67.00" of 100 may be a rounded 66.67, but "7" of 10 is more likely a raised 6.67.
   const padded = Math.min(halfOfLastDigit(String(shown)), (maximum?.value ?? maxPoints) / 200)
-  const tolerance = Math.max(0.01, padded, halfOfLastDigit(withoutGrouping(text)))
+  const digits = withoutGrouping(text)
+  const tolerance = Math.max(0.01, padded, /[.,]/.test(digits) ? halfOfLastDigit(digits) : 0)
   return Number(Math.abs(shown - value).toFixed(3)) <= tolerance
 }

@@ -1,6 +1,7 @@
 /** What a question needs from the command line: the file for its answer, and the command that repeats the graded run. */
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
+import { counted } from '#kit/counted.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { visibleIdOf } from '../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../checker/report/answers.ts'
@@ -61,11 +62,12 @@ export function describeBasis(values: Flags, steps: readonly string[], { due, ti
   const file = decisionsFile(values)
   const extras = `${values['star-bonus'] ? ', with ★ as a bonus' : ''}${hidden ? `, with the hidden tests in ${hidden}` : ''}`
   const deadline = due ? `${due}${time_zone ? ` in ${time_zone}` : ''}` : 'none of yours'
+  const freeDays = late?.free_days ? `, after ${counted(late.free_days, 'free day')} in this assignment` : ''
   return [
     `Submissions: ${submissions.length > MAX_LISTED_PATHS ? pathWords(submissions).join(' ') : submissions.join(', ')}`,
     `Steps: ${steps.length > 0 ? steps.join(', ') : 'all labs'}${extras}`,
     `Decisions: ${file && existsSync(file) ? file : 'none'}`,
-    `Deadline: ${deadline}; ${late?.percent_per_day ? `${late.percent_per_day} % less for each late day` : 'no deduction'}`,
+    `Deadline: ${deadline}; ${late?.percent_per_day ? `${late.percent_per_day} % less for each late day${freeDays}` : 'no deduction'}`,
   ]
 }
 

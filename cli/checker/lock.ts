@@ -1,9 +1,12 @@
 /** Only one run at a time uses a folder of results, because each rewrites its history. */
-import { mkdirSync, readdirSync, rmdirSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmdirSync, statSync } from 'node:fs'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { tryToLock } from '#kit/system/folder-lock.ts'
 
 export async function withLockedResults<Result>(folder: string, work: () => Promise<Result>): Promise<Result> {
+  if (existsSync(folder) && !statSync(folder).isDirectory()) {
+    throw new UsageError(`${folder} is a file, but the results need a folder. Choose another name.`)
+  }
   const isNew = mkdirSync(folder, { recursive: true }) !== undefined
   const lock = tryToLock(folder)
   if ('holderPid' in lock) {

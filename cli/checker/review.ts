@@ -7,6 +7,7 @@ import { doubtExcuses, doubtPoints, doubtSteps, findUnusedDecisions } from '../.
 import { doubtDeadline, doubtLateAnswers, doubtWorksheet } from '../../checker/grade/doubted-times.ts'
 import { compareWithHistory, findEarlier } from '../../checker/grade/falling-grades.ts'
 import type { GradedRun, History } from '../../checker/grade/history.ts'
+import { askAboutIdleRepositories } from '../../checker/grade/questions.ts'
 import { findTestsLeftOut } from '../../checker/grade/try-hidden-tests.ts'
 import type { Delivery } from '../../checker/intake/deliveries.ts'
 import { compareCells } from '../../checker/report/changed-cells.ts'
@@ -27,7 +28,8 @@ export function review(task: Task, run: GradedRun, history: History, decided: De
   const change = findSetupChange(history, earlier, run)
   if (change && !decided.accept?.includes(change.token)) {
     const ids = run.grades.map(({ id }) => id)
-    return { decisions: holdBack(decided, ids, questionAboutSetup(change, decided)), withoutRow: [], missing: [] }
+    const question = questionAboutSetup(change, decided, run.isWhole)
+    return { decisions: holdBack(decided, ids, question), withoutRow: [], missing: [] }
   }
   for (const { id, name } of run.students) history.people.set(id, name)
   const disagreements = [
@@ -42,8 +44,9 @@ export function review(task: Task, run: GradedRun, history: History, decided: De
   ]
   const asked = askAbout(disagreements, decided)
   const { decisions, missing } = compareWithHistory(history, run, asked.decisions)
+  const repositories = run.grades.filter(({ id }) => run.inFolders.has(id))
   return {
-    decisions: compareCells(history, run, decisions),
+    decisions: askAboutIdleRepositories(repositories, compareCells(history, run, decisions)),
     withoutRow: [...asked.withoutRow, ...(missing.length > 0 ? [questionAboutMissing(missing, decisions)] : [])],
     missing,
   }

@@ -460,6 +460,58 @@ describe('a folder of version 1.1.0', () => {
   })
 })
 
+describe('an ordinary week', () => {
+  it('has one question about all idle repositories, whose first answer gives no points', async () => {
+    const clone = (id: string, files: Files) => {
+      for (const [path, text] of Object.entries(files)) put(`clones/${id}/${SRC}${path}`, text as string)
+    }
+    clone('101', RIGHT)
+    for (const id of ['102', '103']) clone(id, { 'queue.ts': '// right' })
+    put('week.yaml', FILE.replace('all.zip', 'clones'))
+    expect(await run()).toEqual({ 101: '15', 102: '?', 103: '?' })
+    expect(questions()).toHaveLength(1)
+    expect(printed).toMatch(/To give no points.*To give full points/s)
+    add(answer('To give no points'))
+    expect(await run()).toEqual({ 101: '15', 102: '0', 103: '0' })
+  })
+
+  it('replaces a 0 for missing work without a question, but not a later 0', async () => {
+    put('week.yaml', FILE)
+    download({ 'leeann_101_1_labs.zip': labs(RIGHT) })
+    await run()
+    annAndBob(RIGHT, 1)
+    exportCells({ 101: '100', 102: '0' })
+    for (const _ of ['first run', 'same export again']) {
+      await run()
+      expect(writtenCells()).toEqual(['100', '100'])
+    }
+    exportCells({ 101: '100', 102: '100' })
+    await run()
+    exportCells({ 101: '100', 102: '0' })
+    expect(await run()).toMatchObject({ 101: '15', 102: '?' })
+  })
+
+  it.each([
+    ['7', '?'],
+    ['6', '?'],
+    ['6.5', '9.75'],
+  ])('gives a cell with %s, for 6.5 of 10 points, the grade %s', async (cell, points) => {
+    put('week.yaml', `${FILE}students: { "101": { points: { "3.3": 9.75, "3.4": 0 } } }`)
+    annAndBob(RIGHT, 1)
+    put(
+      'export.csv',
+      gradebookOf('Canvas', [], '10', (id) => (id === '101' ? cell : '')),
+    )
+    expect(await run()).toMatchObject({ 101: points })
+  })
+
+  it('says that the results need a folder', async () => {
+    annAndBob(RIGHT, 1)
+    put('results', 'a file')
+    await expect(run(`all.zip ${FLAGS}`)).rejects.toThrow('is a file, but the results need a folder')
+  })
+})
+
 describe('inputs that disagree', () => {
   const DUE = `${LATE}\ndue: 2026-01-01`
   const ON_MOODLE = FILE.replace('column: Grade 0', '')
