@@ -12,16 +12,19 @@ import { basename, dirname, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
 import { createDraft, removeDrafts, withLock } from './install-drafts.mjs'
+import { isNeededHere, runsHere } from './native-packages.mjs'
 
 /**
  * @typedef {{ name?: string, version?: string, integrity?: string, resolved?: string, optional?: boolean,
- *   dev?: boolean, os?: string[], cpu?: string[], dependencies?: Record<string, string> }} LockedPackage
+ *   dev?: boolean, os?: string[], cpu?: string[], libc?: string[],
+ *   dependencies?: Record<string, string> }} LockedPackage
  * @typedef {Record<string, LockedPackage>} Packages by path, such as `node_modules/chalk`
  */
 
 /** npm's own record of what it has installed. */
 const RECORD = join('node_modules', '.package-lock.json')
 const PROGRAMS = join('node_modules', '.bin')
+const QUIET = ['--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
 const MAX_CAUSE_LINES = 6
 /** npm puts the registry that it is set up for in the place of this host. */
 const ANY_REGISTRY = 'registry.invalid'
@@ -36,11 +39,12 @@ export function installPackages(root, { needsTools = false } = {}) {
   // learner would have no packages at all.
   const draft = createDraft(root)
   prepareDraft(root, draft, wanted)
-  const failure = runNpm(draft, wanted, needsTools || hasTools)
+  const withTools = needsTools || hasTools
+  const failure = runNpm(draft, wanted, withTools) ?? describeDropped(draft, withTools)
   if (failure === undefined) withLock(root, () => takeDraft(draft, root, needsTools))
   removeDrafts(root)
   if (failure === undefined) return
-  const canContinue = installed && (hasTools || !needsTools)
+  const canContinue = installed && (hasTools || !needsTools) && droppedPackages(root, needsTools).length === 0
   const next = canContinue
     ? 'The command continues with the packages that were installed before.'
     : 'Solve this problem, then run the command again.'
@@ -116,7 +120,7 @@ function runNpm(folder, wanted, withTools) {
   const tools = withTools ? '--include=dev' : '--omit=dev'
   const way = wanted ? ['ci', `--replace-registry-host=${ANY_REGISTRY}`] : ['install', '--package-lock']
   // No package needs its scripts: ssh2 would compile code for ten seconds that it can do without.
-  const install = [...way, tools, '--ignore-scripts', '--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
+  const install = [...way, tools, '--include=optional', '--ignore-scripts', ...QUIET]
   const progress = showProgress(folder, wanted && !withTools ? withoutTools(wanted) : wanted)
   const options = { cwd: folder, encoding: /** @type {const} */ ('utf8') }
   // Other package managers set this variable to their own program.
@@ -129,6 +133,20 @@ function runNpm(folder, wanted, withTools) {
   if (result.status === 0) return undefined
   if (result.error) return `npm cannot be started: ${result.error.message}. Use npm, which comes with Node.js.`
   return causeOf(`${result.stderr}${result.stdout}`) || 'npm said nothing'
+}
+
+/** @param {string} draft @param {boolean} withTools */
+function describeDropped(draft, withTools) {
+  const names = droppedPackages(draft, withTools).map((path) => path.split('node_modules/').at(-1))
+  return names.length > 0 ? `npm could not download ${names.join(', ')}. Check the network.` : undefined
+}
+
+/** The native packages that this machine needs, and the folder lacks. @param {string} folder @param {boolean} withTools */
+function droppedPackages(folder, withTools) {
+  const all = wantedPackages(folder) ?? {}
+  return Object.entries(withTools ? all : withoutTools(all))
+    .filter(([path, entry]) => isNeededHere(entry) && !existsSync(join(folder, path, 'package.json')))
+    .map(([path]) => path)
 }
 
 /**
@@ -179,10 +197,7 @@ function installedPackages(root) {
   if (!existsSync(record)) return undefined
   /** @type {Packages} */
   const packages = readJson(record).packages
-  const runsHere = Object.values(packages).every(
-    ({ os, cpu }) => allows(process.platform, os) && allows(process.arch, cpu),
-  )
-  return runsHere && areAllPresent(root, packages) ? packages : undefined
+  return Object.values(packages).every(runsHere) && areAllPresent(root, packages) ? packages : undefined
 }
 
 /** Node also finds packages in the folders above. @param {string} root @param {Packages} packages */
@@ -193,16 +208,11 @@ function areAllPresent(root, packages) {
   return Object.keys(packages).every((path) => path === '' || isPresent(path))
 }
 
-/** @param {string} name @param {string[]} names such as ["linux"] or ["!win32"] */
-function allows(name, names = []) {
-  const allowed = names.filter((each) => !each.startsWith('!'))
-  return !names.includes(`!${name}`) && (allowed.length === 0 || allowed.includes(name) || allowed.includes('any'))
-}
-
 /** @param {Packages} installed @param {Packages} wanted */
 function hasAll(installed, wanted) {
   return Object.entries(wanted).every(
-    ([path, { version, optional }]) => path === '' || optional || installed[path]?.version === version,
+    ([path, entry]) =>
+      path === '' || installed[path]?.version === entry.version || (entry.optional && !isNeededHere(entry)),
   )
 }
 

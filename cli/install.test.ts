@@ -40,6 +40,8 @@ const { existsSync } = await import('node:fs')
 const paused = new URL('paused', import.meta.url)
 writeFileSync(paused, String(process.pid))
 while (existsSync(paused)) await new Promise((resolve) => setTimeout(resolve, 10))`,
+  // The download of a native package breaks off, which npm does not count as a failure.
+  dropping: INSTALL.replace('path && ', "path && !path.endsWith('binding') && "),
   offline: `${READ_LOCK}
 console.error('npm error cannot reach', JSON.parse(lock).packages['node_modules/@some/tool'].resolved)
 process.exit(1)`,
@@ -103,6 +105,22 @@ it('a command uses the installed packages if new ones cannot be downloaded', () 
       'The command continues with the packages that were installed before.',
   )
   expect(install('offline')).toEqual({ status: 0, stderr, hasEarlier: true })
+})
+
+it('a native package whose download has broken off is named, and installed by the next command', () => {
+  const binding = { version: '1.0.0', optional: true, os: [process.platform], cpu: [process.arch] }
+  const packages = { ...WANTED, 'node_modules/binding': binding }
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+  const stderr = expect.stringMatching(/could not download binding.*run the command again/s)
+  expect(install('dropping')).toMatchObject({ status: 1, stderr })
+
+  // An earlier version of the kit took such an installation for complete.
+  have(WANTED)
+  rmSync(join(root, 'node_modules/binding'), { recursive: true })
+  expect(install('dropping')).toMatchObject({ status: 1, stderr })
+  expect(install('online')).toMatchObject({ status: 0 })
+  expect(has('node_modules/binding')).toBe(true)
+  expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
 })
 
 it('the packages of another platform are replaced once, and the lock file stays as it is', () => {

@@ -9,7 +9,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import type { Readable } from 'node:stream'
-import { parseLdd } from '#cluster/images/host-program.ts'
+import { PARTS_OF_NODE, parseLdd } from '#cluster/images/host-program.ts'
+import { isMissingProgram } from '#kit/system/missing-program.ts'
 import { PROGRAM } from '../rpc/program-name.ts'
 import { activityOf } from './activity.ts'
 import { dataLimitBytes } from './data-limit.ts'
@@ -19,7 +20,7 @@ import { LIMITS, MEMORY_FLAG, type Sandbox, type SandboxPlace } from './sandbox.
 const SCRATCH_BYTES = 16 * 1024 * 1024
 const NOBODY = '65534'
 /** Folders of Linux distributions with the libraries that Node needs. Missing ones are left out. */
-const LIBRARIES = ['/usr/lib', '/usr/lib64', '/lib', '/lib64']
+const LIBRARIES = ['/usr/lib', '/usr/lib64', '/lib', '/lib64', PARTS_OF_NODE]
 const NODE = '/node/bin/node'
 const ENVIRONMENT = { PATH: '/usr/bin:/bin' }
 /** 1 where AppArmor lets only programs with a profile of their own make namespaces, as on Ubuntu 24.04. */
@@ -150,10 +151,16 @@ interface Attempt {
 /** @param isRestricted by AppArmor */
 export function explain({ status, stderr, error }: Attempt, isRestricted: boolean): string | undefined {
   if (status === 0) return undefined
-  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') return 'bubblewrap is not installed'
+  if (isMissingProgram(error, 'bwrap')) return 'bubblewrap is not installed'
   const said = (stderr?.trim() || error?.message) ?? `it ended with ${status}`
   // Of a denied namespace, bubblewrap sees one of several later errors.
   const isDenied = isRestricted && /permission denied|not permitted|no permission/i.test(said)
   const cause = isDenied ? 'AppArmor does not let it create namespaces' : 'it cannot create a sandbox here'
-  return `bubblewrap is installed, but ${cause} (${said.split('\n').at(-1)})`
+  return `bubblewrap is installed, but ${cause} (${reasonIn(said)})`
+}
+
+/** bubblewrap names its reason last. A Node that crashes names it first, above a stack trace. */
+function reasonIn(output: string): string | undefined {
+  const lines = output.split('\n')
+  return lines.findLast((line) => line.startsWith('bwrap:')) ?? lines[0]
 }

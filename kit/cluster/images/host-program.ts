@@ -70,7 +70,7 @@ export function placeOf(library: string): string {
 }
 
 /** Debian's own Node loads parts of itself, such as `fetch`, from here. The paths are in the program, or in its library libnode. */
-const PARTS_OF_NODE = '/usr/share/nodejs/'
+export const PARTS_OF_NODE = '/usr/share/nodejs/'
 
 /** @param programs Node and its libraries */
 export async function partsOfNode(programs: readonly string[]): Promise<string[]> {

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { promisify } from 'node:util'
+import { isMissingProgram } from '../system/missing-program.ts'
 
 interface ExpiringToken {
   readonly token: string
@@ -77,8 +78,10 @@ export function credentialsOf(config: ExecConfig, kubeconfig: string, cluster: o
   const options = { encoding: 'utf8' as const, env: { ...process.env, ...own, KUBERNETES_EXEC_INFO } }
 
   const failed = (error: unknown): never => {
-    const { message, code } = error as NodeJS.ErrnoException
-    const why = code === 'ENOENT' ? `There is no program "${command}". ${installHint ?? ''}`.trim() : message
+    const { message } = error as Error
+    const why = isMissingProgram(error, program)
+      ? `There is no program "${command}". ${installHint ?? ''}`.trim()
+      : message
     throw new Error(`${kubeconfig}: no credentials from "${command}": ${why}`, { cause: error })
   }
   const statusOf = (output: string): ExecStatus => {
