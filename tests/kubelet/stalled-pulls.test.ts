@@ -48,6 +48,18 @@ it('a pull that only repeats its byte count is cancelled, and not tried with the
   expect(pull.signal.aborted).toBe(true)
 })
 
+it("a pull that waits for its turn counts another one's progress, and does not blame the network", async () => {
+  const beginPull = mockEngine()
+  const [moving, waiting] = [await beginPull(), await beginPull()]
+  waiting.answer.write(`${JSON.stringify({ id: 'other', status: 'Waiting' })}\n`)
+  await moving.reportEachMinute([1, 2, 3, 4, 5, 6, 7, 8])
+  expect(waiting.signal.aborted).toBe(false)
+
+  moving.answer.end()
+  await vi.advanceTimersByTimeAsync(300_000)
+  expect(await waiting.outcome).toContain('behind other downloads')
+})
+
 it('a retry leaves a stalled download that another pull keeps alive, and follows a new one however slow', async () => {
   const beginPull = mockEngine()
   await (await beginPull()).reportEachMinute([1, 2, 2, 2, 2, 2])

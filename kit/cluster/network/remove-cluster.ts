@@ -20,6 +20,13 @@ const MAX_LOOKS = 20
  * @returns how many containers and networks there were.
  */
 export async function removeCluster(docker: Dockerode, clusterName: string, spared?: string): Promise<number> {
+  const count = await removeContainersAndNetworks(docker, clusterName, spared)
+  const { Volumes } = await docker.listVolumes({ filters: filtersFor(clusterName) })
+  await removeNamedVolumes(docker, Volumes?.map(({ Name }) => Name) ?? [])
+  return count
+}
+
+async function removeContainersAndNetworks(docker: Dockerode, clusterName: string, spared?: string): Promise<number> {
   const removed = new Set<string>()
   let looksInVain = 0
   for (let look = 1; look <= MAX_LOOKS; look++) {

@@ -15,6 +15,7 @@ import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { volumeDir } from '#kubelet/given/volumes/volumes.ts'
 import { until } from '#testing/eventually.ts'
 import { hasTool } from '#testing/tools.ts'
@@ -195,19 +196,23 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(start.output()).not.toContain('Ready')
   })
 
-  it('gives a node from another network its true podCIDR, and keeps its labels and taints', async () => {
-    const client = await startAndConnect()
-    await folder.run(['cluster', 'stop', 'kubelet-node-1']).exitCode
-    const metadata = { name: 'node-1', labels: { disk: 'ssd' } }
-    const taint = { key: 'team', effect: 'PreferNoSchedule' }
-    await client.delete(resources.nodes, { name: 'node-1' })
-    await client.create<Node>(resources.nodes, { metadata, spec: { podCIDR: '172.31.1.0/24', taints: [taint] } })
-    await folder.run(['cluster', 'down']).exitCode
+  it.each([false, true])(
+    'gives a node its true podCIDR, with its labels and taints (only kubelets create Nodes: %s)',
+    async (onlyKubelets) => {
+      const client = await startAndConnect()
+      await folder.run(['cluster', 'stop', 'kubelet-node-1']).exitCode
+      const metadata = { name: 'node-1', labels: { disk: 'ssd' } }
+      const taint = { key: 'team', effect: 'PreferNoSchedule' }
+      await client.delete(resources.nodes, { name: 'node-1' })
+      await client.create<Node>(resources.nodes, { metadata, spec: { podCIDR: '172.31.1.0/24', taints: [taint] } })
+      if (onlyKubelets) await letOnlyKubeletsCreateNodes(client)
+      await folder.run(['cluster', 'down']).exitCode
 
-    const node = await (await startAndConnect()).get<Node>(resources.nodes, { name: 'node-1' })
-    expect(node).toMatchObject({ metadata, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'] } })
-    expect(node.spec?.taints).toContainEqual(taint)
-  })
+      const node = await (await startAndConnect()).get<Node>(resources.nodes, { name: 'node-1' })
+      expect(node).toMatchObject({ metadata, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'] } })
+      expect(node.spec?.taints).toContainEqual(taint)
+    },
+  )
 
   it("lets pods of any user read their volumes, whatever the user's umask is", async () => {
     const umask = process.umask(0o077)
@@ -236,6 +241,18 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(components()).toEqual([])
   })
 })
+
+async function letOnlyKubeletsCreateNodes(client: ApiClient): Promise<void> {
+  const metadata = { name: 'only-kubelets' }
+  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['nodes'] }]
+  const validations = [{ expression: "request.userInfo.username.startsWith('system:node:')" }]
+  await client.create(resources.validatingAdmissionPolicies, {
+    metadata,
+    spec: { matchConstraints: { resourceRules }, validations },
+  })
+  const spec = { policyName: metadata.name, validationActions: ['Deny'] }
+  await client.create(resources.validatingAdmissionPolicyBindings, { metadata, spec })
+}
 
 it('an etcd that does not answer is named', async () => {
   const server = createServer().listen(0, '127.0.0.1')

@@ -151,7 +151,7 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       // The engine's default log driver may keep no logs, or need a server that is out of reach.
       const HostConfig = { LogConfig: ROTATED_LOG, ...body.HostConfig }
       const { Mounts } = HostConfig
-      if (talksToPodman && Mounts) HostConfig.Mounts = await call(() => createNamedVolumes(docker, Mounts))
+      if (talksToPodman && Mounts) HostConfig.Mounts = await call(() => createNamedVolumes(docker, Mounts, Labels))
       // Kubernetes has probes instead, and never runs the HEALTHCHECK of an image.
       const create = () =>
         call(() => docker.createContainer({ ...options, name, Labels, HostConfig, Healthcheck: { Test: ['NONE'] } }))

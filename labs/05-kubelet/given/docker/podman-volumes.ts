@@ -7,13 +7,21 @@ import type Docker from 'dockerode'
 
 const PREFIX = 'bm-mount-'
 
-/** Creates a named volume for each anonymous one in memory, and returns the mounts with these names. */
-export function createNamedVolumes(docker: Docker, mounts: Docker.MountConfig): Promise<Docker.MountConfig> {
+/**
+ * Creates a named volume for each anonymous one in memory, and returns the mounts with these names.
+ *
+ * @param Labels those of the container. They find the volume if the kubelet dies before it has created that container
+ */
+export function createNamedVolumes(
+  docker: Docker,
+  mounts: Docker.MountConfig,
+  Labels: Record<string, string> = {},
+): Promise<Docker.MountConfig> {
   const named = mounts.map(async (mount) => {
     const driver = mount.VolumeOptions?.DriverConfig
     if (mount.Source || driver?.Options.type !== 'tmpfs') return mount
     const Name = PREFIX + randomUUID()
-    await docker.createVolume({ Name, Driver: driver.Name, DriverOpts: driver.Options })
+    await docker.createVolume({ Name, Labels, Driver: driver.Name, DriverOpts: driver.Options })
     return { ...mount, Source: Name }
   })
   return Promise.all(named)
