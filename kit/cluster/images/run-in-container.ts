@@ -1,4 +1,5 @@
 /** Runs one command in a fresh container, waits for its end, and removes it: for checks and tests of images. */
+import { text } from 'node:stream/consumers'
 import type Dockerode from 'dockerode'
 import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
 import { withinLimit } from './time-limit.ts'
@@ -15,7 +16,7 @@ export interface ContainerCommand {
 
 export interface CommandResult {
   readonly exitCode: number
-  /** Standard output and standard error as they came. */
+  /** Standard output and standard error as they came, with plain line ends. */
   readonly output: string
 }
 
@@ -39,10 +40,9 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
     const ended: Promise<{ StatusCode: number }> = container.wait()
     const failure = `"${options.command[0]}" in a container of the image ${options.image} did not end`
     const { StatusCode: exitCode } = await withinLimit(ended, TIMEOUT_MS, failure)
-    const output = await container.logs({ stdout: true, stderr: true })
-    // dockerode parses output that happens to be JSON.
-    const text = Buffer.isBuffer(output) ? output.toString() : JSON.stringify(output)
-    return { exitCode, output: text.replaceAll('\r\n', '\n') }
+    // Without `follow`, dockerode would parse output that happens to be JSON. The stream ends, because the container has.
+    const output = await text(await container.logs({ stdout: true, stderr: true, follow: true }))
+    return { exitCode, output: output.replaceAll('\r\n', '\n') }
   } finally {
     await container.remove({ force: true })
   }

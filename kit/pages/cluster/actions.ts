@@ -65,19 +65,28 @@ export function objectActions(object: Stored<ApiObject>, nodes: readonly Overvie
   if (!/^[\w.:-]+$/.test(name)) return []
   const flag = namespace && namespace !== 'default' ? ` -n ${namespace}` : ''
   const it = `${String(object.kind).toLowerCase()} ${name}${flag}`
-  const replicas = (object as { spec?: { replicas?: number } }).spec?.replicas
-  const scale = (label: string, to: number) => ({ label, command: `kubectl scale ${it} --replicas=${to}` })
   return [
     ...(object.kind === 'Service' ? requestActions(object as Stored<Service>, nodes) : []),
-    ...(replicas === undefined
-      ? []
-      : [scale('One more', replicas + 1), ...(replicas > 0 ? [scale('One fewer', replicas - 1)] : [])]),
-    ...(object.kind === 'Pod' && (object as Pod).status?.containerStatuses?.some(({ state }) => state?.running)
-      ? [play('Crash its container', { type: 'exit-container', namespace, pod: name, exitCode: 1 })]
-      : []),
+    ...scaleActions(object, it),
+    ...(object.kind === 'Pod' ? crashActions(object as Stored<Pod>) : []),
     { label: 'Describe', command: `kubectl describe ${it}` },
     { label: 'Delete', command: `kubectl delete ${it} --wait=false` },
   ]
+}
+
+/** @param words name the object in a command of kubectl */
+function scaleActions(object: ApiObject, words: string): Action[] {
+  const replicas = (object as { spec?: { replicas?: number } }).spec?.replicas
+  if (replicas === undefined) return []
+  const scale = (label: string, to: number) => ({ label, command: `kubectl scale ${words} --replicas=${to}` })
+  const oneMore = scale('One more', replicas + 1)
+  return replicas > 0 ? [oneMore, scale('One fewer', replicas - 1)] : [oneMore]
+}
+
+function crashActions({ metadata, status }: Stored<Pod>): Action[] {
+  if (!status?.containerStatuses?.some(({ state }) => state?.running)) return []
+  const { namespace = '', name } = metadata
+  return [play('Crash its container', { type: 'exit-container', namespace, pod: name, exitCode: 1 })]
 }
 
 function requestActions({ metadata, spec }: Stored<Service>, nodes: readonly OverviewNode[]): Action[] {

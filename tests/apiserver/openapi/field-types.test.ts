@@ -21,12 +21,15 @@ describe('the documents', () => {
     (name) => {
       const { schemas } = recording<Record<string, Document>>('openapi-v3.json')[name]!.components
       const ours = componentSchemas(Object.keys(schemas)) as typeof schemas
+      const missing: string[] = []
       for (const [schema, { properties = {} }] of Object.entries(schemas)) {
         for (const [field, property] of Object.entries(properties)) {
           const own = ours[schema]?.properties?.[field]
           if (own) expect({ schema, field, ...ownership(own) }).toEqual({ schema, field, ...ownership(property) })
+          else missing.push(`${schema}.${field}`)
         }
       }
+      expect(missing).toEqual([])
     },
   )
 })

@@ -17,58 +17,55 @@ interface Row {
 const FLAGS = 'l|selector= sort-by= no-headers'
 
 export const TOP: Record<string, Program> = {
-  'node|nodes|no': command({
-    usage: '[NODE]',
-    flags: FLAGS,
-    async run(kubectl) {
-      const [name] = kubectl.args.words
-      const nodes = await kubectl.list<Node>(resources.nodes, '', {
-        labelSelector: kubectl.args.get('selector'),
-        fieldSelector: name && `metadata.name=${name}`,
-      })
-      const measured = await metricsOf(kubectl, 'nodes')
-      const rows = nodes.map(({ metadata, status }) => {
-        const usage = measured.find((each) => each.metadata?.name === metadata?.name)?.usage
-        if (!usage) return { cpu: 0, memory: 0, cells: [metadata?.name, ...Array(4).fill('<unknown>')] }
-        const used = sum([usage])
-        const whole = sum([status?.allocatable as Usage])
-        const [cpu, memory] = amounts(used)
-        const share = (of: 'cpu' | 'memory') => `${Math.floor((100 * used[of]) / whole[of])}%`
-        return { ...used, cells: [metadata?.name, cpu, share('cpu'), memory, share('memory')] }
-      })
-      print(kubectl, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], rows)
-    },
-  }),
-  'pod|pods|po': command({
-    usage: '[POD]',
-    flags: `${FLAGS} A|all-namespaces containers`,
-    async run(kubectl) {
-      const { args, namespace } = kubectl
-      const inAll = args.has('all-namespaces')
-      const rows = (await metricsOf(kubectl, inAll ? 'pods' : `namespaces/${namespace}/pods`)).flatMap(
-        ({ metadata, containers }) => {
-          const row = (usages: Usage[], ...names: string[]) => ({
-            ...sum(usages),
-            cells: [...(inAll ? [metadata?.namespace] : []), metadata?.name, ...names, ...amounts(sum(usages))],
-          })
-          return args.has('containers')
-            ? containers.map(({ name, usage }) => row([usage], name))
-            : [row(containers.map(({ usage }) => usage))]
-        },
+  'node|nodes|no': command({ usage: '[NODE]', flags: FLAGS, run: topNodes }),
+  'pod|pods|po': command({ usage: '[POD]', flags: `${FLAGS} A|all-namespaces containers`, run: topPods }),
+}
+
+async function topNodes(kubectl: Kubectl): Promise<void> {
+  const [name] = kubectl.args.words
+  const nodes = await kubectl.list<Node>(resources.nodes, '', {
+    labelSelector: kubectl.args.get('selector'),
+    fieldSelector: name && `metadata.name=${name}`,
+  })
+  const measured = new Map((await metricsOf(kubectl, 'nodes')).map(({ metadata, usage }) => [metadata?.name, usage]))
+  const rows = nodes.map((node) => nodeRow(node, measured.get(node.metadata?.name)))
+  print(kubectl, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], rows)
+}
+
+function nodeRow({ metadata, status }: Node, usage: Usage | undefined): Row {
+  if (!usage) return { cpu: 0, memory: 0, cells: [metadata?.name, ...Array(4).fill('<unknown>')] }
+  const used = sum([usage])
+  const whole = sum([status?.allocatable as Usage])
+  const [cpu, memory] = amounts(used)
+  const share = (of: 'cpu' | 'memory') => `${Math.floor((100 * used[of]) / whole[of])}%`
+  return { ...used, cells: [metadata?.name, cpu, share('cpu'), memory, share('memory')] }
+}
+
+async function topPods(kubectl: Kubectl): Promise<void> {
+  const { args, namespace } = kubectl
+  const inAll = args.has('all-namespaces')
+  const byContainer = args.has('containers')
+  const rows: Row[] = []
+  for (const { metadata, containers } of await metricsOf(kubectl, inAll ? 'pods' : `namespaces/${namespace}/pods`)) {
+    const names = inAll ? [metadata?.namespace, metadata?.name] : [metadata?.name]
+    if (byContainer) rows.push(...containers.map(({ name, usage }) => usageRow([...names, name], [usage])))
+    else
+      rows.push(
+        usageRow(
+          names,
+          containers.map(({ usage }) => usage),
+        ),
       )
-      print(
-        kubectl,
-        [
-          ...(inAll ? ['NAMESPACE'] : []),
-          ...(args.has('containers') ? ['POD'] : []),
-          'NAME',
-          'CPU(cores)',
-          'MEMORY(bytes)',
-        ],
-        rows,
-      )
-    },
-  }),
+  }
+  const header = ['NAME', 'CPU(cores)', 'MEMORY(bytes)']
+  if (byContainer) header.unshift('POD')
+  if (inAll) header.unshift('NAMESPACE')
+  print(kubectl, header, rows)
+}
+
+function usageRow(names: readonly unknown[], usages: readonly Usage[]): Row {
+  const used = sum(usages)
+  return { ...used, cells: [...names, ...amounts(used)] }
 }
 
 async function metricsOf(kubectl: Kubectl, place: string): Promise<Metrics[]> {

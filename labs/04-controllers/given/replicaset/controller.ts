@@ -1,6 +1,6 @@
 /**
- * The shell around `reconcileReplicaSet`: gathers its world from the caches, keeps the expectations, lets the executor
- * write.
+ * The controller that calls `reconcileReplicaSet`. It reads that function's input from the caches, keeps the expectations
+ * up to date, and sends the writes that the function has decided on.
  */
 
 import { Expectations } from '#controllers/replicaset/expectations.ts'
@@ -48,38 +48,34 @@ export function startReplicaSetController(
     try {
       await performExpecting({ expectations, executor, clock: context.clock }, key, decision.actions)
     } catch (error) {
-      // The status is written after the pods, so it is still missing.
-      if (!hasReason(error, 'Conflict')) await tellFailure(owner, executor, describeError(error))
+      // The failed write has kept the status from being written, so we report the failure there.
+      if (!hasReason(error, 'Conflict')) await reportFailure(owner, executor, describeError(error))
       throw error
     }
     return { actions: [], requeueAfterMs: requeueWhileExpecting(expectations.met(key, nowMs), decision.requeueAfterMs) }
   })
 
-  /** The active pods of all owners that have the same owner. */
+  /** The active pods of all ReplicaSets of this one's Deployment. Undefined if it has no Deployment. */
   function neighboursOf(owner: Stored<Replicator>): readonly Stored<Pod>[] | undefined {
-    const above = controllerOf(owner)
-    return (
-      above &&
-      owners
-        .byIndex('byOwner', above.uid)
-        .flatMap(({ metadata }) => pods.byIndex('byOwner', metadata.uid))
-        .filter(isActive)
-    )
+    const deployment = controllerOf(owner)
+    if (!deployment) return undefined
+    const replicaSets = owners.byIndex('byOwner', deployment.uid)
+    return replicaSets.flatMap(({ metadata }) => pods.byIndex('byOwner', metadata.uid)).filter(isActive)
   }
 
-  async function tellFailure(owner: Stored<Replicator>, executor: Executor, message: string): Promise<void> {
+  async function reportFailure(owner: Stored<Replicator>, executor: Executor, message: string): Promise<void> {
     const own = pods.byIndex('byOwner', owner.metadata.uid).filter(isActive)
     const update = failureUpdate(owner, resource, own, message, context.clock.now())
     if (update) await executor.perform([update])
   }
 
-  /** The key of the owner of this pod, if it is of our kind. */
+  /** The key of the owner of this pod, if that owner is of the kind that this controller manages. */
   function ownerKey(pod: Stored<Pod>): string | undefined {
     const owner = controllerOf(pod)
     return owner?.kind === kind ? `${pod.metadata.namespace}/${owner.name}` : undefined
   }
 
-  function enqueueThoseThatCouldAdopt(pod: Stored<Pod>): void {
+  function enqueuePossibleAdopters(pod: Stored<Pod>): void {
     for (const owner of owners.byIndex('byNamespace', pod.metadata.namespace ?? '')) {
       if (matchesLabelSelector(podSelector(owner), pod.metadata.labels)) controller.loop.enqueue(objectKey(owner))
     }
@@ -94,7 +90,7 @@ export function startReplicaSetController(
       if (delta.type === 'added') expectations.creationSeen(key)
       if (delta.type === 'deleted' || pod.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(pod))
       controller.loop.enqueue(key)
-    } else if (delta.type !== 'deleted') enqueueThoseThatCouldAdopt(pod)
+    } else if (delta.type !== 'deleted') enqueuePossibleAdopters(pod)
     if (previousKey && previousKey !== key) controller.loop.enqueue(previousKey)
   })
   return controller
