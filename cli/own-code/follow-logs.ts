@@ -32,6 +32,8 @@ interface Followed {
 /** A component gets at most one line about calls in this time, unless it prints or fails. */
 const CALLS_EVERY_MS = 3_000
 const MAX_NAMED_CALLS = 3
+/** With more new files, as at the start, nobody waits for one function. So a component gets only one line. */
+const MAX_FOLLOWED_FILES = 3
 
 /** Returns a function that shows what is new in the logs. */
 export function followOwnCode(
@@ -85,8 +87,8 @@ export function followOwnCode(
   }
 
   function showCalls(followed: Followed): void {
-    const { component, calls } = followed
-    if (calls.length === 0) return
+    const { component, calls, newFiles, callsShownMs } = followed
+    if (calls.length === 0 || (newFiles.length > MAX_FOLLOWED_FILES && Number.isFinite(callsShownMs))) return
     const more = calls.length - (MAX_NAMED_CALLS - 1)
     const names = more > 1 ? [...calls.slice(0, -more), `${more} more of your functions`] : calls
     screen.say(`${component} has called your ${listed(names)}.`)

@@ -108,10 +108,12 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     await cluster.says(/Step 3\.7 fails .*\n {4}.+\n {4}Fault in schedulePod \(/)
   })
 
-  it('names an empty function, also if the rest of its step is not written', async () => {
+  it('names an empty function, and tests what else is in a file without a written part', async () => {
     writePart('labs/03-scheduler/src/filters/resources.ts', 'fitsResources', '')
     await cluster.says(/Your fitsResources is empty[\s\S]*Fault in fitsResources \(.*\), which is empty/)
     const stub = generateStubTree(root, '03-scheduler').files.get('filters/resources.ts')!
+    cluster.save('labs/03-scheduler/src/filters/resources.ts', `${stub}\nthrow new Error('at the top')`)
+    await cluster.says(/kube-scheduler exits at its start[\s\S]*Step 3\.3 cannot run its tests.*\n.*at the top/)
     cluster.save('labs/03-scheduler/src/filters/resources.ts', stub)
     await cluster.says(/kube-scheduler has restarted/)
   })

@@ -88,7 +88,7 @@ function symptomOf(outcome: StepOutcome): string | undefined {
     return `The test "${titleWithoutSource(test)}" fails${error ? `: ${error}` : '.'}`
   }
   const problem = reportedProblem(outcome)
-  if (problem) return problem.message.split('\n')[0]
+  if (problem) return `${problem.name}: ${problem.message.split('\n')[0]}`
   const marked = tests.find(({ isLeftOut }) => isLeftOut)?.place?.file
   if (marked) return `Remove the .only or .skip from ${marked}, and save your code again.`
   const tool = tests.find(({ lacks }) => lacks)?.lacks

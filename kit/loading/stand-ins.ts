@@ -26,6 +26,11 @@ export function unwrittenParts(text: string): UnwrittenPart[] {
   return findStubCalls(text).map(({ step, symbol }) => ({ step, symbol }))
 }
 
+/** Moves the unwritten parts to a step that does not exist. So the solution stands in for them even in their own tests. */
+export function withoutJudgedStep(text: string): string {
+  return text.replace(/(NotImplemented\(\s*['"`])\d+\.\d+/g, (_, before: string) => `${before}0.0`)
+}
+
 /**
  * @param solution how the file can import the solution's module of the same name
  * @param judged the steps that get no stand-ins, where that is known before the code runs

@@ -5,7 +5,9 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ownerOf } from '#loading/stand-ins.ts'
+import { ownerOf, withoutJudgedStep } from '#loading/stand-ins.ts'
+import { withWatchedLoops } from '#loading/watch-loops.ts'
+import { solutionFile } from '#loading/whose-file.ts'
 import { type Step, withoutContainerTests } from '../../catalog.ts'
 import { explainSyntax } from '../outcomes/explain-syntax.ts'
 import { hasPassed, type StepOutcome, type StepRun } from '../outcomes/outcome.ts'
@@ -88,11 +90,16 @@ export async function judgeWithStandIns(root: string, runner: Runner, outcome: S
   if ((status !== 'begun' && status !== 'not begun') || leftOutBy) return outcome
   const code = readLabCode(root, lab)
   const unwritten = new Set(parts.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
-  const standIns = withOurParts(
+  const texts = withOurParts(
     code,
     code.tasks.filter(({ symbol }) => unwritten.has(ownerOf(symbol))),
   )
-  if (!standIns) return { ...outcome, status: 'broken' }
+  if (!texts) return { ...outcome, status: 'broken' }
+  const standIns = new Map(texts)
+  // A file without a written part has become ours as a whole. But a cluster runs all else that the learner has in it.
+  for (const file of code.edited.filter((each) => texts.get(each) === code.read(solutionFile(each)))) {
+    standIns.set(file, withoutJudgedStep(withWatchedLoops(file, code.read(file))))
+  }
   const [mixed] = await judgeSteps(root, runner, [step], { standIns })
   return mixed && mixed.status !== 'passed' ? { ...mixed, parts } : outcome
 }
