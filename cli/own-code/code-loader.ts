@@ -142,7 +142,7 @@ export class CodeLoader {
       const problem = problems.find((each) => each !== undefined)
       const affectsApi = names.length > 0 && programs.some((program) => PROGRAMS_BEHIND_API.includes(program))
       if (problem || !affectsApi || this.#isStopped('kube-apiserver')) return problem
-      return await untilApiAnswers(this.#directory, waiting)
+      return await untilApiAnswers(this.#directory, programs.includes('etcd'), waiting)
     } finally {
       clearTimeout(timer)
       this.#restarts.delete(restart)

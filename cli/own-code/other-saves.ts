@@ -5,7 +5,7 @@ import { nameFiles, trackChanges } from './file-changes.ts'
 import type { Screen } from './screen.ts'
 
 /** These are many files, and nobody waits for the answer. */
-const LOOK_EVERY_MS = 1_000
+const LOOK_EVERY_MS = 2_000
 
 export function watchOtherSaves(mine: readonly number[], screen: Screen, stopping: AbortSignal): void {
   const labs = parseMine('all')

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import type { Supervisor } from '#cluster/processes/supervisor.ts'
 import { resources } from '#kit/api/resources.ts'
+import { hasReason } from '#kit/api/status-error.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
@@ -42,8 +43,17 @@ export async function restartComponent(
   return `${name} has not finished its start yet`
 }
 
-/** A list needs both the API server and a leader of etcd. @param signal ends the wait */
-export async function untilApiAnswers({ kubeconfig }: ClusterDirectory, signal: AbortSignal): Readiness {
+/**
+ * Asks for a list, which needs both the API server and a leader of etcd.
+ *
+ * @param isEtcdNew if not, an internal error is an answer, too: it comes from the new code, and would not go away
+ * @param signal ends the wait
+ */
+export async function untilApiAnswers(
+  { kubeconfig }: ClusterDirectory,
+  isEtcdNew: boolean,
+  signal: AbortSignal,
+): Readiness {
   let problem = ''
   while (!signal.aborted) {
     const client = createApiClient(loadKubeconfig(kubeconfig), 'load')
@@ -51,6 +61,7 @@ export async function untilApiAnswers({ kubeconfig }: ClusterDirectory, signal: 
       const list = client.list(resources.nodes).then(() => true)
       if (await Promise.race([list, sleep(ANSWER_TIMEOUT_MS, false, { ref: false })])) return undefined
     } catch (error) {
+      if (!isEtcdNew && hasReason(error, 'InternalError')) return `the API server fails: ${shortened(error.message)}`
       problem = ` (${shortened(describeError(error))})`
     } finally {
       client.close()
