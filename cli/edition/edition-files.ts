@@ -51,6 +51,8 @@ const ROOT_FILES = [
   'docs/incidents.md',
   'docs/cluster.md',
   'docs/own-code.md',
+  'docs/small-cluster.md',
+  'docs/other-clusters.md',
   'docs/own-app.md',
   'docs/dashboard.md',
   'docs/compatibility.md',

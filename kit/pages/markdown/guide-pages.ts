@@ -55,7 +55,16 @@ const AFTER_LABS = {
     'grading-on-a-cluster',
     'publishing',
   ),
-  'Run a cluster': docs('cluster', 'own-code', 'own-app', 'dashboard', 'compatibility', 'security'),
+  'Run a cluster': docs(
+    'cluster',
+    'own-code',
+    'own-app',
+    'small-cluster',
+    'other-clusters',
+    'dashboard',
+    'compatibility',
+    'security',
+  ),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
   Contribute: [
     ...docs('authoring', 'maintaining', 'architecture', 'checks', 'benchmarks'),
