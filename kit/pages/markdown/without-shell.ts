@@ -21,7 +21,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
 const WITH_KIT = /^<!-- with the kit(?:: (.+))? -->$([\s\S]*?)^<!-- \/with the kit -->$/gm
 const KIT_FOLD = '<details class="with-kit"><summary>With the kit on your machine</summary>'
 /** The programs that a page's terminal lacks. */
-const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|LAB_MINE=1|SEED=\d+) /
+const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|export|LAB_MINE=1|SEED=\d+) /
 
 /** @param step the id of the page's step */
 export function withoutShellPhrases(markdown: string, step: string | undefined): string {
