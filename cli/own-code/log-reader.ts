@@ -22,7 +22,6 @@ export interface Problem {
 
 const CHUNK_BYTES = 1024 * 1024
 const REPORT = /^\S+ trace (\S+) (.*)/s
-const START = /^\S+ info {2}\S+ has started$/
 const EXIT = /^\S+ warn {2}supervisor \S+ (.*); starting it again /
 
 /** Returns a function that yields the entries that were added since its last call. It begins at `code.logOffset`. */
@@ -34,7 +33,6 @@ export function createLogReader(file: string, component: string, code: LoadedCod
   function entryOf(line: string): LogEntry | undefined {
     const [, kind, reported] = REPORT.exec(line) ?? []
     if (kind) return reportedEntry(kind, shortened(reported!), component, code)
-    if (START.test(line)) return { kind: 'started', text: '' }
     const how = EXIT.exec(line)?.[1]
     if (how) return { kind: 'exited', key: how, text: `${component} ${shortened(how)}, and was started again.` }
     const place = PLACE_OF_BUG.exec(line)?.[1]
@@ -66,6 +64,7 @@ function reportedEntry(kind: string, text: string, component: string, code: Load
   const error = (title: string): Problem | undefined =>
     code.functions.some(isPart) ? { kind: 'error', key: kind, text: `${title}\n    ${text}` } : undefined
   switch (kind) {
+    case 'started':
     case 'called':
     case 'printed':
     case 'continued':

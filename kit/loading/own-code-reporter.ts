@@ -3,6 +3,7 @@
  * the component's log, because that also leaves a container. `cli/own-code/log-reader.ts` reads them. After its time,
  * a line has one of these forms:
  *
+ *     trace started successfully
  *     trace called labs/03-scheduler/src/queue.ts:SchedulingQueue.add
  *     trace printed node-1 gets 75
  *     trace continued a further line of the same message
@@ -43,7 +44,7 @@ const loops = watchBlockingLoops({
   },
 })
 
-Object.assign(globalThis, { startLoop: loops.startLoop, noteCall, noteLog })
+Object.assign(globalThis, { startLoop: loops.startLoop, noteCall, noteLog, noteStart })
 // In a container, the log is a pipe. Once that is full, Node would keep further lines until a blocking loop ends.
 Reflect.get(process.stderr, '_handle')?.setBlocking?.(true)
 process.stdout.write = write
@@ -61,6 +62,10 @@ function report(text: string): void {
 
 function describe({ symbol, file, line }: LoopPlace): string {
   return `${symbol ? `in ${symbol}` : 'at the top level'} (${file}:${line})`
+}
+
+function noteStart(): void {
+  report('started successfully')
 }
 
 function noteCall(name: string): void {

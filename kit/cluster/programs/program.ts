@@ -103,8 +103,8 @@ export function runAsProgram(moduleUrl: string, name: string, start: StartProgra
       const stop = () => void component.stop().finally(() => process.exit(0))
       process.once('SIGTERM', stop)
       if (!isSupervised) process.once('SIGINT', stop)
-      // A load under --watch waits for this line.
-      if (isSupervised) log.info('has started')
+      // A program with a learner's code reports this: see kit/loading/own-code-reporter.ts.
+      Reflect.get(globalThis, 'noteStart')?.()
     },
     (error) => {
       log.error('could not start', error)
