@@ -17,7 +17,7 @@ import type { BenchContext } from './benchmark.ts'
 
 /** Each component calls its function as soon as it works. */
 const SAVES = [
-  { lab: 1, component: 'etcd-1', file: '01-etcd-raft/src/raft/election.ts', symbol: 'becomeFollower' },
+  { lab: 1, component: 'etcd-1', file: '01-etcd-raft/src/raft/election.ts', symbol: 'tickElection' },
   { lab: 2, component: 'kube-apiserver', file: '02-apiserver/src/storage/object-store.ts', symbol: 'decodeObject' },
   { lab: 3, component: 'kube-scheduler', file: '03-scheduler/src/scheduling-cycle.ts', symbol: 'schedulePod' },
   { lab: 4, component: 'kube-controller-manager', file: '04-controllers/src/nodes/taints.ts', symbol: 'wantedTaints' },
