@@ -1,7 +1,7 @@
 /** The list of all commands, and the help of one. Plain JavaScript, because start.mjs needs it. */
 import { readFileSync } from 'node:fs'
-import { WAYS_IN } from '#course/ways-in.mjs'
 import { SUMMARIES } from '#loading/command-list.mjs'
+import { WAYS_IN } from '#loading/ways-in.mjs'
 
 /**
  * @param {readonly string[]} present an edition for the classroom has fewer commands

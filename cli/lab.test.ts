@@ -121,7 +121,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
   it('starts red, and says what to write first', async () => {
     const { exitCode, stdout } = await runCommand(['lab', '3'], small.root)
     expect(stdout).toContain('○ 3.1  Step 1')
-    expect(stdout).toMatch(/Begin with +add\n +labs\/03-scheduler\/src\/add\.ts:\d+/)
+    expect(stdout).toMatch(/Write next +add\n +labs\/03-scheduler\/src\/add\.ts:\d+/)
     expect(exitCode).toBe(1)
   })
 
@@ -352,8 +352,8 @@ describe('a server', () => {
   })
 
   it('gives the guide of a later step what holds for all steps', async () => {
-    const { stdout } = await runCommand(['guide', '4.3'], repositoryRoot)
-    expect(stdout).toMatch(/4\.3 .*For all steps of this lab.*KUBECONFIG.*What the tests expect/s)
+    const { stdout } = await runCommand(['guide', '4.2'], repositoryRoot)
+    expect(stdout).toMatch(/4\.2 .*For all steps of this lab.*KUBECONFIG.*What the tests expect/s)
   })
 
   it('starts over without losing anything', async () => {

@@ -13,7 +13,7 @@ import type { Lab, Step } from '#course/catalog.ts'
 import { coreSteps, inLearningOrder, isInCore, labAfter, timeOf, wholeComponentOf } from '#course/core.ts'
 import { firstTaskSentence } from '#course/first-task.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
-import { TO_LESSONS } from '#course/ways-in.mjs'
+import { TO_LESSONS } from '#loading/ways-in.mjs'
 import { openingPage } from '../course-data/chapter-data.ts'
 import { escapeHtml } from '../escape-html.ts'
 

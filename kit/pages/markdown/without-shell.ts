@@ -12,6 +12,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/^Without Docker, use `npm start[\s\S]*?\n\n/gm, ''],
   [/(`kubectl [^`]*`) in a second terminal/g, '$1'],
   [/Each save runs the tests\. If one fails, `npm run lab [\d.]+`/g, 'Press *Run*. If a test fails, the report'],
+  [/ Wait until the first terminal says so\./g, ''],
   [/Each line in the second terminal/g, 'Each line of the watch'],
   [/(In|and in) a second terminal:/g, 'Then:'],
   [/In a second terminal, (create|run)/g, 'Then $1'],

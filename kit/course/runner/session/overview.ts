@@ -6,13 +6,13 @@
  * then, so running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
+import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
 import { type FirstTask, type Lab, type Step, shortPath } from '../../catalog.ts'
 import { coreSteps, inLearningOrder, inSuggestedOrder, timeOf } from '../../core.ts'
 import { prepareNotes } from '../../passes/note-file.ts'
 import { padEnd, pageWidth, spread } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
-import { TO_LAB, TO_LESSONS } from '../../ways-in.mjs'
 import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
 import { runFirstTaskTrial } from '../parts/part-trials.ts'
 import { findNotBegun } from '../parts/parts.ts'
