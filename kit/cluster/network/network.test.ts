@@ -69,7 +69,11 @@ it('SELinux does not confine a node, because its rules need kernel modules', asy
 it('a cluster is removed from Podman, which keeps a container as long as another one depends on it', async () => {
   // Each one uses the namespaces of the one before it.
   const left = ['node', 'sandbox', 'web']
+  // A kubelet was killed after it had created the first one, and before it had created its container.
+  const volumes = new Set(['bm-mount-1', 'data-of-the-cluster'])
   const docker = {
+    listVolumes: async () => ({ Volumes: [...volumes].map((Name) => ({ Name })) }),
+    getVolume: (name: string) => ({ remove: async () => volumes.delete(name) }),
     listNetworks: async () => [],
     listContainers: async () => left.map((Id) => ({ Id, Names: [], Labels: {} })),
     getContainer: (id: string) => ({
@@ -81,4 +85,5 @@ it('a cluster is removed from Podman, which keeps a container as long as another
   }
   expect(await removeCluster(docker as never, 'test')).toBe(3)
   expect(left).toEqual([])
+  expect([...volumes]).toEqual(['data-of-the-cluster'])
 })
