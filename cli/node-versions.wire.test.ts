@@ -45,7 +45,7 @@ describe.each(sampledVersions)('Node %i', (version) => {
   it('judges a lab', async () => {
     const stubs = {
       code: 1,
-      stdout: expect.stringContaining('not begun'),
+      stdout: expect.stringContaining('Your first task'),
       stderr: expect.not.stringContaining('Warning'),
     }
     await expect(start('lab', '3')).rejects.toMatchObject(stubs)

@@ -132,7 +132,7 @@ it('stays without recipes in a new version, also in a lab.yaml that the teacher 
 
 describe('a kit for a class with lab 3', () => {
   it('shows the first part to write', async () => {
-    expect(await run('lab')).toContain('npm run lab 3.1')
+    expect(await run('lab')).toContain('the scheduler: npm run lab 3')
     await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('backoffMs') })
   })
 
@@ -197,7 +197,7 @@ describe('a kit for a class with lab 3', () => {
     for (const line of ['const mine = 1', 'const isNew = 2']) expect(read(queue)).toContain(line)
     expect([read(own), read(page), read(`${page}.mine`)]).toEqual(['// My test\n', 'New text\n', 'My notes\n'])
     expect(read(changed)).toContain('# My remark')
-    expect(await run('lab')).toContain('npm run lab 3.1')
+    expect(await run('lab')).toContain('the scheduler: npm run lab 3')
     const unpacked = join(folder, '.lab', 'New edition')
     writeFiles(unpacked, next.set(page, 'Newer text\n').set('docs/.DS_Store', ''))
     await run('update', unpacked)

@@ -94,7 +94,9 @@ describeWith(['chromium'], 'the book', () => {
   it("has each lab's experiment once, at the end of the lab on the main path", () => {
     const hasExperiment = (name: string) => String(files.get(name)).includes('id="experiment-')
     const lastOfLabs = PATH.filter((_, at) => /^read-([2-6]|running)\.html$/.test(PATH[at + 1] ?? ''))
-    expect([...files.keys()].filter((name) => /^read-\d/.test(name) && hasExperiment(name))).toEqual(lastOfLabs)
+    // Step 4.9 is an extension, and has an experiment of its own.
+    const pages = [...files.keys()].filter((name) => /^read-\d/.test(name) && hasExperiment(name))
+    expect(pages).toEqual([...lastOfLabs, 'read-4.9.html'])
     expect(hasExperiment('lab-5.5.html')).toBe(true)
   })
 

@@ -311,7 +311,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   it('leads from the first page of a lab to the next step, and has an ending', async () => {
     await page.evaluate("localStorage.setItem('kit.step.3.1', 'passed')")
     await page.goto(addressOf('lab-3.html'))
-    await editor.waitForText('.lab-progress .begin', 'Continue with step 3.2')
+    await editor.waitForText('.lab-progress .begin', 'Continue with step 3.3')
     const steps = await editor.texts('[data-required]')
     for (const step of steps) await page.evaluate(`localStorage.setItem('kit.step.${step.split(' ')[0]}', 'passed')`)
     await page.goto(addressOf('lab-3.2.html'))
