@@ -34,9 +34,10 @@ function stateOf(file: string, pid: number): 'held' | 'stale' | 'free' {
   if (!isAlive(pid)) return 'stale'
   try {
     const text = readFileSync(file, 'utf8')
-    // That process is still writing its file, so it will see ours afterwards.
-    if (text === '') return 'free'
-    return text === commandLine(pid) ? 'held' : 'stale'
+    // Both are empty on a system that does not tell command lines.
+    if (text === commandLine(pid)) return 'held'
+    // An empty file is still being written, so that process will see ours afterwards.
+    return text === '' ? 'free' : 'stale'
   } catch {
     // It has just given the lock back.
     return 'free'
