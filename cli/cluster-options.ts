@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util'
 import type { BootOptions } from '#cluster/boot/boot-options.ts'
 import { PROGRAMS } from '#cluster/components/components.ts'
 import { IP_FAMILIES } from '#cluster/network/dual-stack.ts'
-import { PROXY_MODES } from '#cluster/network/proxy-mode.ts'
+import { IPVS_IS_IPV4_ONLY, PROXY_MODES } from '#cluster/network/proxy-mode.ts'
 import { ALL_SMALL, isAllSmall, SMALL_CLUSTER, type SmallLabs } from '#cluster/small/small-cluster.ts'
 import { oneOf, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { parseMine } from '#loading/component-sources.ts'
@@ -44,6 +44,7 @@ export function readUpFlags(args: string[]): UpFlags {
     },
   })
   if (values.trace && values['in-process']) throw new UsageError('--in-process cannot be used with --trace.')
+  if (values['proxy-mode'] === 'ipvs' && values['ip-family'] === 'dual') throw new UsageError(IPVS_IS_IPV4_ONLY)
   parseMine(values.mine)
   if (values.watch) checkWatch(values)
   const small = values.small === undefined ? undefined : smallLabs(values.small)
@@ -127,8 +128,9 @@ function checkSmall(small: SmallLabs, values: Readonly<Record<string, string | b
   if (values.trace) refuse('trace', 'the small components record nothing')
   if (values['in-process']) refuse('in-process', 'the small components run only as processes')
   if (values['ip-family'] === 'dual') refuse('ip-family dual', 'the small components know only IPv4')
-  if (small.includes(6) && values['proxy-mode'] === 'nftables')
-    refuse('proxy-mode nftables', 'the small proxy writes iptables')
+  const { 'proxy-mode': proxyMode } = values
+  if (small.includes(6) && (proxyMode === 'nftables' || proxyMode === 'ipvs'))
+    refuse(`proxy-mode ${proxyMode}`, 'the small proxy writes iptables')
 }
 
 function memberCount(text: string): number {

@@ -28,7 +28,7 @@
  *
  * `--eviction-hard THRESHOLDS`: when nodes evict pods, such as memory.available<100Mi.
  *
- * `--proxy-mode iptables|nftables`: how kube-proxy writes the rules of Services.
+ * `--proxy-mode iptables|nftables|ipvs`: how kube-proxy writes the rules of Services.
  *
  * `--ip-family ipv4|dual`: with dual, pods and Services also have IPv6 addresses.
  *

@@ -3,6 +3,7 @@ import type { OwnTexts } from '#loading/own-texts.ts'
 import type { Component, Program } from '../components/components.ts'
 import { demandProgram } from '../images/host-program.ts'
 import type { IpFamilies } from '../network/dual-stack.ts'
+import { checkIpvs } from '../network/node-ipvs.ts'
 import type { ProxyMode } from '../network/proxy-mode.ts'
 import type { ControlSocket } from '../processes/control-socket.ts'
 import type { Supervisor } from '../processes/supervisor.ts'
@@ -77,6 +78,7 @@ export async function checkOptions(options: BootOptions, inContainer = false): P
     const { loadAuditPolicy } = await import('#apiserver/given/extensions/audit/policy.ts')
     loadAuditPolicy(options.auditPolicyFile)
   }
+  if (options.runtime !== 'fake' && options.proxyMode === 'ipvs') await checkIpvs(inContainer)
   if (options.runtime === 'fake' || inContainer) return
   if (options.proxyMode === 'nftables') await demandProgram('nft', 'nftables', '--proxy-mode nftables')
   if (options.ipFamily === 'dual') await demandProgram('ip6tables', 'iptables', '--ip-family dual')

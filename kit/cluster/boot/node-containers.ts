@@ -6,6 +6,7 @@ import { findProgram } from '../images/host-program.ts'
 import { nodeNetworkV6 } from '../network/dual-stack.ts'
 import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { ensureNodeContainer } from '../network/node-container.ts'
+import { loadIpvs } from '../network/node-ipvs.ts'
 import { demandNftables } from '../network/node-nftables.ts'
 import { removeAbandonedContainers } from '../network/remove-cluster.ts'
 import type { Boot } from './boot-context.ts'
@@ -31,6 +32,7 @@ export async function startNodeContainers(
 ): Promise<readonly string[]> {
   const { docker, options, warn } = boot
   await removeAbandonedContainers(docker, layout.dockerName!)
+  if (options.proxyMode === 'ipvs') await loadIpvs(docker, layout.dockerName!)
   const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
   if (node && options.proxyMode === 'nftables') await demandNftables(docker, node, options.ipFamily === 'dual')
@@ -67,6 +69,7 @@ async function ensureNodeContainers(
         kubeletPort: node.kubeletPort,
         peers: peersOf(node),
         kubeletFolder: isRoot ? undefined : directory.kubeletFolder(node.name),
+        hasIpvs: options.proxyMode === 'ipvs',
         ipv6: isDual ? { nodeIp: nodeNetworkV6(node).ip, peers: peersOf(node, nodeNetworkV6) } : undefined,
       }),
     ),

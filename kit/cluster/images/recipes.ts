@@ -2,7 +2,7 @@
  * The contents of the kit's own images.
  *
  *   pause:1  the sandbox of every pod: shell, `ip`, and a script that sets the pod's routes and then waits
- *   node:1   a node's network stack: shell, `ip`, iptables with its extensions; nft and conntrack where the host has them
+ *   node:1   a node's network stack: shell, `ip`, iptables with its extensions; nft, conntrack and ipvsadm where the host has them
  *   demo:1   something to run in pods: shell, the host's own Node, and a small HTTP server
  *
  * All of them share the shell: busybox (Debian's busybox-static, or any other), else the host's own tools.
@@ -45,8 +45,11 @@ export async function nodeRecipe(): Promise<ImageRecipe> {
   const programs = [...IPTABLES]
   for (const name of MORE_NODE_PROGRAMS) if (await findProgram(name)) programs.push(name)
   for (const name of programs) await addProgram(files, name)
+  // It is not part of the check, because even `ipvsadm --version` fails if the kernel has not loaded IPVS.
+  if (await findProgram('ipvsadm')) await addProgram(files, 'ipvsadm')
   const extensions = await addIptablesExtensions(files, iptables)
   files.set('/node-init', await script('node-init.sh'))
+  files.set('/node-ipvs', await script('node-ipvs.sh'))
   // As in the demo image, for `wget -T`.
   if (files.has('/bin/busybox')) files.set('/usr/local/bin/wget', await script('wget.sh'))
   await addHostShell(files)
@@ -143,6 +146,7 @@ export const PROGRAMS: readonly string[] = [
   'busybox',
   ...IPTABLES,
   ...MORE_NODE_PROGRAMS,
+  'ipvsadm',
   ...NEEDED_TOOLS,
   ...WELCOME_TOOLS,
 ]
@@ -178,7 +182,7 @@ async function addLibraries(files: Map<string, ImageFile>, programs: readonly st
  * 1.8.7 the targets for addresses are called libipt_DNAT and so on, later libxt_DNAT.
  */
 const EXTENSIONS =
-  /^lib(?:xt|ipt|ip6t)_(?:addrtype|comment|conntrack|icmp6?|iprange|limit|mark|multiport|nfacct|recent|sctp|set|standard|state|statistic|tcp|udp|CT|DNAT|LOG|MARK|MASQUERADE|NAT|REDIRECT|REJECT|SNAT|TRACE)\.so$/
+  /^lib(?:xt|ipt|ip6t)_(?:addrtype|comment|connmark|conntrack|icmp6?|iprange|ipvs|limit|mark|multiport|nfacct|recent|sctp|set|standard|state|statistic|tcp|udp|CONNMARK|CT|DNAT|LOG|MARK|MASQUERADE|NAT|REDIRECT|REJECT|SNAT|TRACE)\.so$/
 
 /** Absolute paths of the extensions in this directory that the node image gets. */
 export function extensionsIn(directory: string): string[] {

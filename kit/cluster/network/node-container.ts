@@ -15,6 +15,7 @@ import { execInContainer } from './container-exec.ts'
 import { SERVICE_CIDR_V6 } from './dual-stack.ts'
 import { SERVICE_CIDR } from './layout.ts'
 import { CLUSTER_LABEL, networkName } from './network.ts'
+import { IPVS_SYSCTLS } from './node-ipvs.ts'
 
 export interface NodeContainerOptions {
   readonly clusterName: string
@@ -34,6 +35,8 @@ export interface NodeContainerOptions {
   readonly ipv6?: Pick<NodeContainerOptions, 'nodeIp' | 'peers'> | undefined
   /** The folder of the kubelet, if it is an ordinary user's: what only root may do there is done in this container. */
   readonly kubeletFolder?: string | undefined
+  /** For `--proxy-mode ipvs`. The kernel must have loaded IPVS. */
+  readonly hasIpvs?: boolean | undefined
 }
 
 /** The containers of the node's pods have this label, too. */
@@ -122,6 +125,7 @@ function containerBody(options: NodeContainerOptions): Dockerode.ContainerCreate
       `KUBELET_PORT=${kubeletPort}`,
       `SERVICE_CIDR=${SERVICE_CIDR}`,
       `PEERS=${routesTo(peers)}`,
+      ...(options.hasIpvs ? ['IPVS=1'] : []),
       ...(ipv6
         ? [`NODE_IP6=${ipv6.nodeIp}`, `SERVICE_CIDR6=${SERVICE_CIDR_V6}`, `PEERS6=${routesTo(ipv6.peers)}`]
         : []),
@@ -133,7 +137,7 @@ function containerBody(options: NodeContainerOptions): Dockerode.ContainerCreate
       CapAdd: ['NET_ADMIN', 'NET_RAW'],
       // SELinux would keep the kernel from loading the modules that iptables rules need.
       SecurityOpt: ['label=disable'],
-      Sysctls: ipv6 ? { ...SYSCTLS, ...SYSCTLS_V6 } : SYSCTLS,
+      Sysctls: { ...SYSCTLS, ...(ipv6 && SYSCTLS_V6), ...(options.hasIpvs && IPVS_SYSCTLS) },
       // Empty at every start, so that "ready" cannot be left over from the last time.
       Tmpfs: { '/run': '' },
       // Comes back when the engine is restarted. One that was stopped by hand stays off, as a machine would.

@@ -15,9 +15,10 @@ export interface ProxyReadinessOptions {
 const POLL_MS = 200
 
 /** These commands fail until kube-proxy has written its first rules. */
-const SIGNS: Readonly<Record<ProxyMode, readonly [ipv4: string, ipv6: string]>> = {
+const SIGNS: Readonly<Record<ProxyMode, readonly [ipv4: string, ipv6?: string]>> = {
   iptables: ['iptables --wait -t nat -S KUBE-SERVICES', 'ip6tables --wait -t nat -S KUBE-SERVICES'],
   nftables: ['nft list chain ip kube-proxy services', 'nft list chain ip6 kube-proxy services'],
+  ipvs: ['[ -n "$(ipvsadm -Sn)" ]'],
 }
 
 /** @returns whether the kube-proxies of all nodes have written their rules in time. */

@@ -8,6 +8,7 @@
 #   KUBELET_PORT  where this node's kubelet listens there   20250
 #   SERVICE_CIDR  the cluster IPs of all Services           10.96.0.0/16
 #   PEERS         the other nodes, "pods via node" each     10.244.2.0/24@10.244.0.12 …
+#   IPVS          set with --proxy-mode ipvs                1
 #   NODE_IP6, SERVICE_CIDR6, PEERS6   the same for IPv6, in a dual-stack cluster
 
 set -e
@@ -68,6 +69,8 @@ RULES
 # that cannot be set from outside before the interface is there, nor from inside an unprivileged container.)
 # NODE-CLUSTER-IPS: kube-proxy has replaced the destination of every packet for a Service. What is left belongs to none, and would
 # leave by the default route, to whoever has this address outside.
+
+if [ -n "$IPVS" ]; then /node-ipvs; fi
 
 touch /run/node-ready
 trap 'kill "$child"; exit 0' TERM INT
