@@ -150,7 +150,7 @@ export function readHistory(folder: string | undefined): History {
       `A newer version of the kit has written ${folder}. Update this kit, and run the command again.`,
     )
   }
-  if (stored && stored.format === FORMAT) return stored
+  if (stored && stored.format === FORMAT) return markMissingWork(stored)
   const results = folder ? openStore(folder).readAll() : []
   const people = new Map(results.filter(({ question }) => !question).map(({ id, name }) => [id, name]))
   if (stored) return { ...stored, format: FORMAT, people }
@@ -180,6 +180,16 @@ export function resultsOf({ labs, submitted, due, late }: SubmissionGrade): Pick
     times: { ...(submitted && { submitted }), ...(due && { due }), ...(late && { late }) },
     rows: Object.fromEntries(rows),
   }
+}
+
+/** Version 1.2 did not write `wasMissing`. It follows from the uploads, if the gradebook has the ids of the results. */
+function markMissingWork(history: History): History {
+  for (const [key, cell] of history.cells) {
+    const [, id] = JSON.parse(key) as [column: string, id: string]
+    const hasUpload = history.uploads.get(id)?.some(({ steps }) => areRelated(Object.keys(steps), cell.steps))
+    cell.wasMissing ??= history.people.has(id) && !hasUpload && cell.values.length === 0
+  }
+  return history
 }
 
 /** Such a result has only a hash of the whole lab, which stands in for that of the step. */

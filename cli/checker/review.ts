@@ -44,12 +44,18 @@ export function review(task: Task, run: GradedRun, history: History, decided: De
   ]
   const asked = askAbout(disagreements, decided)
   const { decisions, missing } = compareWithHistory(history, run, asked.decisions)
-  const repositories = run.grades.filter(({ id }) => run.inFolders.has(id))
+  const repositories = run.grades.filter((grade) => isRepository(grade, run))
   return {
     decisions: askAboutIdleRepositories(repositories, compareCells(history, run, decisions)),
     withoutRow: [...asked.withoutRow, ...(missing.length > 0 ? [questionAboutMissing(missing, decisions)] : [])],
     missing,
   }
+}
+
+/** A clone, or the archive of a repository, which comes from no platform and belongs to a student with an account. */
+function isRepository({ id, entry, submitted }: SubmissionGrade, { inFolders, roster = [] }: GradedRun): boolean {
+  if (inFolders.has(id)) return true
+  return !entry && !submitted && roster.some((person) => person.id === id && person.login)
 }
 
 /** @param stored all results in the folder */

@@ -23,8 +23,8 @@ import { readTable } from '../../../checker/intake/spreadsheet.ts'
 import { main } from '../../checker.ts'
 import { IGNORED_FOR_GRADING } from '../../edition/texts.ts'
 import { STAND_INS } from './judge.fixture.ts'
-import { STEPS } from './story.fixture.ts'
-import { type Files, gradebookOf, pack, timeOf } from './uploads.fixture.ts'
+import { PEOPLE, type Platform, STEPS } from './story.fixture.ts'
+import { downloadOf, type Files, gradebookOf, pack, timeOf } from './uploads.fixture.ts'
 
 // These take most of a run's time, and decide nothing about these grades.
 vi.mock('../../../checker/intake/deep-files.ts', () => ({
@@ -460,6 +460,59 @@ describe('a folder of version 1.1.0', () => {
   })
 })
 
+describe.each([
+  ['version 1.2.0', '827ad346'],
+  ['the first version that notes missing work', '5e5c0f48'],
+])('a folder of %s', (_, release) => {
+  // Bob had handed in nothing, and Ida's grade was held back because she was late.
+  const uploads = { 'leeann_101_1_labs.zip': labs(WRONG), 'foxida_LATE_103_1_labs.zip': labs(RIGHT) }
+  beforeEach(() => {
+    download(uploads)
+    put('week.yaml', `${FILE}due: 2026-01-01\n${LATE}\nstudents: { "101": { extra: 1 } }`)
+    add('students: { "103": { late_days: 2 } }')
+    restoreResults(release)
+  })
+
+  it('continues with the same grades, and still protects them', async () => {
+    exportCells({ 101: '40.00' })
+    expect(await run()).toEqual({ 101: '6', 103: '12' })
+    expect(questions()).toEqual([])
+    restoreResults(release)
+    put('week.yaml', read('week.yaml').replace('3.3, 3.4', '3.4'))
+    expect(await run()).toEqual({ 101: '?', 103: '?' })
+  })
+
+  it('replaces a 0 for missing work, but asks about a 0 for work that was handed in', async () => {
+    download({ ...uploads, 'raybob_102_2_labs.zip': labs(RIGHT) })
+    exportCells({ 101: '0', 102: '0', 103: '0' })
+    expect(await run()).toEqual({ 101: '?', 102: '15', 103: '?' })
+  })
+})
+
+describe("the manual's example", () => {
+  const page = read(join(home, 'docs/grading.md'))
+  const blocks = [...page.matchAll(/^(.*):\n\n```yaml\n([^`]*)```/gm)]
+  const code = { ...RIGHT, 'queue.ts': '// right', 'pod-requests.ts': '// right', 'cache.ts': '// right' }
+  const uploads = [{ person: PEOPLE[0], name: 'labs.zip', content: labs(code), time: timeOf(1, 10) }]
+
+  it.each<[Platform, string, string | undefined]>([
+    ['Moodle', 'Moodle', 'Submitted,100,'],
+    ['Canvas', 'Canvas', 'A,100,'],
+    ['Blackboard', 'Blackboard', 's101,100,'],
+    ['Gradescope', 'Gradescope', undefined],
+    ['none', 'Without a platform', undefined],
+  ])('works as pasted, with the platform %s', async (platform, words, filledCell) => {
+    const entries = downloadOf(platform, uploads, 1)
+    if (platform === 'none') for (const [path, content] of Object.entries(entries)) put(`week-1/${path}`, content)
+    else put('week-1.zip', pack(entries, '', timeOf(20, 10)))
+    put('week-1.csv', gradebookOf(platform, uploads, '100').replace('Grade 0', 'Week 1'))
+    const [, , example] = blocks.find(([, introduction]) => introduction!.includes(words))!
+    put('week-1.yaml', example!)
+    expect(await run('week-1.yaml')).toEqual({ 101: '30' })
+    if (filledCell) expect(read('results/gradebook.csv')).toContain(filledCell)
+  })
+})
+
 describe('an ordinary week', () => {
   it('has one question about all idle repositories, whose first answer gives no points', async () => {
     const clone = (id: string, files: Files) => {
@@ -471,6 +524,17 @@ describe('an ordinary week', () => {
     expect(await run()).toEqual({ 101: '15', 102: '?', 103: '?' })
     expect(questions()).toHaveLength(1)
     expect(printed).toMatch(/To give no points.*To give full points/s)
+    add(answer('To give no points'))
+    expect(await run()).toEqual({ 101: '15', 102: '0', 103: '0' })
+  })
+
+  it('has one question about idle repositories that arrive as archives', async () => {
+    const idle = labs({ 'queue.ts': '// right' })
+    download({ 'ann.zip': labs(RIGHT), 'bob.zip': idle, 'ida.zip': idle })
+    put('class.csv', 'id,name,github\n101,Ann Lee,ann\n102,Bob Ray,bob\n103,Ida Krug,ida')
+    put('week.yaml', 'submissions: [all.zip]\nsteps: 3.3, 3.4\nroster: class.csv')
+    await run()
+    expect(questions()).toEqual([expect.stringContaining('In these repositories')])
     add(answer('To give no points'))
     expect(await run()).toEqual({ 101: '15', 102: '0', 103: '0' })
   })
