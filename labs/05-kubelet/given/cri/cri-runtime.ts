@@ -46,6 +46,8 @@ export interface CriPlace {
   readonly nodeName: string
   /** The directory for the logs of containers. */
   readonly logDirectory: string
+  /** The name of the control group that gets all pods. Default: the runtime's own choice. */
+  readonly cgroupRoot?: string | undefined
 }
 
 /** The paths of a pod's volumes in memory, so that they can be unmounted with its sandbox. */
@@ -66,6 +68,8 @@ export function createCriRuntime(cri: CriClient, place: CriPlace): CriRuntime {
   })
   const logsOf = ({ namespace, name, uid }: Omit<PodSandboxMetadata, 'attempt'>) =>
     join(place.logDirectory, [namespace, name, uid].join('_'))
+
+  const parentGroup = async () => (place.cgroupRoot ? `/${place.cgroupRoot}` : cgroupParent(cri))
 
   async function listSandboxes(podUid?: string) {
     const { items } = await cri.call<{ items: SandboxAnswer[] }>('ListPodSandbox', selector(podUid))
@@ -101,7 +105,7 @@ export function createCriRuntime(cri: CriClient, place: CriPlace): CriRuntime {
       const annotations = { ...config.annotations, [MEMORY_ANNOTATION]: memory }
       const marked = { ...config, annotations, labels: { ...config.labels, ...ours } }
       try {
-        const request = { config: sandboxMessage(marked, logsOf(metadata), await cgroupParent(cri)) }
+        const request = { config: sandboxMessage(marked, logsOf(metadata), await parentGroup()) }
         return (await cri.call<{ podSandboxId: string }>('RunPodSandbox', request, NO_LIMIT)).podSandboxId
       } catch (error) {
         // The runtime refuses to make one twice. An earlier kubelet may have made it.
@@ -134,7 +138,7 @@ export function createCriRuntime(cri: CriClient, place: CriPlace): CriRuntime {
       const request = {
         podSandboxId,
         config: containerMessage({ ...config, labels }, sandbox.ip === undefined),
-        sandboxConfig: sandboxMessage(sandbox, logsOf(sandbox.metadata), await cgroupParent(cri)),
+        sandboxConfig: sandboxMessage(sandbox, logsOf(sandbox.metadata), await parentGroup()),
       }
       try {
         return (await cri.call<{ containerId: string }>('CreateContainer', request)).containerId

@@ -22,6 +22,8 @@ export interface ClusterDns {
   readonly domain: string
   /** The search domains of the node. Pods use them, too, after the domains of the cluster. */
   readonly hostSearches?: readonly string[]
+  /** The name server for pods with `dnsPolicy: Default`, if they cannot use the one that their runtime names. */
+  readonly nodeServer?: string | undefined
 }
 
 /** The search domains in a `resolv.conf`: its last line with them counts. */
@@ -89,9 +91,9 @@ export function resolvConf({ metadata, spec = { containers: [] } }: Stored<Pod>,
   const { dnsPolicy = 'ClusterFirst', dnsConfig, hostNetwork } = spec
   const usesCluster = dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
   const cluster = usesCluster ? dns : undefined
-  if (!dnsConfig && !cluster) return undefined
+  if (!dnsConfig && !cluster && !dns?.nodeServer) return undefined
   const { nameservers = [], searches = [], options = [] } = dnsConfig ?? {}
-  const own = dnsPolicy === 'None' ? [] : [cluster?.address ?? DOCKER_DNS]
+  const own = dnsPolicy === 'None' ? [] : [cluster?.address ?? dns?.nodeServer ?? DOCKER_DNS]
   const domains = cluster
     ? [`${metadata.namespace}.svc.${cluster.domain}`, `svc.${cluster.domain}`, cluster.domain]
     : []
