@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs'
 import modules from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { handOverCaches } from '#kit/system/hand-over.mjs'
 import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
@@ -117,6 +118,7 @@ if (isPackage && (FOR_LEARNERS.includes(command) || learnersLabs())) {
   process.exit(2)
 }
 checkKeptFlags()
+process.on('exit', () => handOverCaches(root))
 if (command === 'test') checkTestFlags()
 if (kind === 'vitest') checkFolder()
 if (kind === 'bare') await runBare()

@@ -16,8 +16,9 @@ import {
   readFileSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { renameSync } from '#kit/system/files.mjs'
+import { handOver } from '#kit/system/hand-over.mjs'
 
 export type ClusterDirectory = Readonly<ReturnType<typeof clusterDirectory>>
 
@@ -105,5 +106,6 @@ export function setAside(path: string, consequence: string): void {
 export function writeJsonFile(path: string, value: unknown): void {
   const draft = `${path}.${process.pid}.tmp`
   writeFileSync(draft, `${JSON.stringify(value, null, 2)}\n`, { mode: 0o600 })
+  handOver(dirname(path), [draft])
   renameSync(draft, path)
 }
