@@ -9,6 +9,10 @@ it.each([
   ['--cloud --small', 'no node ports'],
   ['--cloud --small 3', 'needs the full components'],
   ['--cloud --without kube-scheduler,cloud-controller-manager', 'creates the load balancers'],
+  ['--runtime containerd --small', 'talks only to Docker'],
+  ['--runtime cri-o --small 3,5', 'talks only to Docker'],
+  ['--runtime containerd --in-process', 'a process of its own'],
+  ['--runtime cri-o --ip-family dual', 'only IPv4'],
 ])('npm start -- %s is refused with the reason', (flags, reason) => {
   expect(() => readUpFlags(flags.split(' '))).toThrow(reason)
 })

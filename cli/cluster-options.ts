@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { BootOptions } from '#cluster/boot/boot-options.ts'
 import { PROGRAMS } from '#cluster/components/components.ts'
+import { isCriRuntime, RUNTIMES } from '#cluster/data/runtime-names.ts'
 import { IP_FAMILIES } from '#cluster/network/dual-stack.ts'
 import { IPVS_IS_IPV4_ONLY, PROXY_MODES } from '#cluster/network/proxy-mode.ts'
 import { ALL_SMALL, isAllSmall, SMALL_CLUSTER, type SmallLabs } from '#cluster/small/small-cluster.ts'
@@ -50,6 +51,7 @@ export function readUpFlags(args: string[]): UpFlags {
   const small = values.small === undefined ? undefined : smallLabs(values.small)
   if (small) checkSmall(small, values)
   if (values.cloud) checkCloud(values)
+  if (isCriRuntime(values.runtime)) checkOwnRuntime(small, values)
   const ifGiven = <T>(text: string | undefined, read: (text: string) => T) =>
     text === undefined ? undefined : read(text)
   return {
@@ -59,7 +61,7 @@ export function readUpFlags(args: string[]): UpFlags {
     etcdMembers: ifGiven(values['etcd-members'], memberCount),
     mine: values.mine,
     watch: values.watch,
-    runtime: oneOf('--runtime', values.runtime, ['docker', 'fake']),
+    runtime: oneOf('--runtime', values.runtime, RUNTIMES),
     cloud: values.cloud,
     port: ifGiven(values.port, (text) => wholeNumber('--port', text, 1, 65_535)),
     etcdEndpoints: ifGiven(values['etcd-endpoints'], endpoints),
@@ -98,6 +100,18 @@ function checkCloud({ runtime, small, without }: { runtime: string; small?: stri
     refuse('--small', 'it needs the full components. For example, the small proxy has no node ports')
   if (without?.split(',').includes('cloud-controller-manager'))
     refuse('--without cloud-controller-manager', 'that component creates the load balancers')
+}
+
+function checkOwnRuntime(
+  small: SmallLabs | undefined,
+  values: Readonly<Record<string, string | boolean | undefined>>,
+): void {
+  const refuse = (flag: string, why: string) => {
+    throw new UsageError(`--runtime ${values.runtime} cannot be used with ${flag}: ${why}.`)
+  }
+  if (small?.includes(5)) refuse('--small', 'the small kubelet talks only to Docker')
+  if (values['in-process']) refuse('--in-process', "each node's runtime is a process of its own")
+  if (values['ip-family'] === 'dual') refuse('--ip-family dual', 'its pods get only IPv4 addresses')
 }
 
 function smallLabs(text: string): SmallLabs {

@@ -18,7 +18,8 @@
  * `--small LABS`: start the normal cluster, but with the small components of these labs. For example, `--small 3,5`
  * uses the small scheduler and kubelet. This works for labs 3 to 6.
  *
- * `--runtime docker|fake`: docker runs real containers, fake only simulates them. The default is docker.
+ * `--runtime docker|containerd|cri-o|fake`: what runs the containers of pods. The default is docker. containerd and
+ * cri-o need Linux and root. fake only simulates containers.
  *
  * `--cloud`: give each Service of type LoadBalancer a real load balancer, which your browser finds at localhost.
  *
@@ -50,7 +51,7 @@
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { clusterDirectory, createDirectories, nameFlag } from '#cluster/data/cluster-directory.ts'
-import { runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
+import { demandRightsFor, runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
@@ -77,6 +78,7 @@ process.exit()
 
 async function up(flags: UpFlags): Promise<number> {
   const running = await runningState(clusterDirectory(flags.name))
+  demandRightsFor(clusterDirectory(flags.name))
   if (running) {
     console.error(`The cluster "${flags.name}" is running already (process ${running.supervisorPid}).`)
     console.error(`Stop it with "npm run cluster -- down${nameFlag(flags.name)}", or give the new one another --name.`)

@@ -33,7 +33,7 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const state = await runningState(directory)
   const orphans = await orphanedComponents(directory)
   const nodes = state && (await nodesOf(directory))
-  const podCheck = state?.runtime === 'docker' ? lastStartOf(directory)?.podCheck : undefined
+  const podCheck = state && state.runtime !== 'fake' ? lastStartOf(directory)?.podCheck : undefined
   const ownCode = state?.mine ? readCodeStatus(directory, state) : undefined
   const heldBack = state?.watch && heldBackLabs(state)
   const summary = {

@@ -12,7 +12,8 @@ export async function pods(clusters: readonly ClusterDirectory[]): Promise<Findi
   for (const directory of clusters) {
     const { engine, podCheck: check } = lastStartOf(directory) ?? {}
     if (!check || engine !== engineAddress()) continue
-    checks.push({ directory, check, isRunning: (await runningState(directory))?.runtime === 'docker' })
+    const state = await runningState(directory)
+    checks.push({ directory, check, isRunning: state !== undefined && state.runtime !== 'fake' })
   }
   checks.sort((a, b) => b.check.checkedAt.localeCompare(a.check.checkedAt))
   // A firewall may allow the addresses of one cluster, and not those of another one that still runs.

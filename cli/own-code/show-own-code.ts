@@ -36,7 +36,7 @@ export async function showOwnCode(flags: UpFlags): Promise<Pick<BootOptions, 'te
       )
       started.controlSocket?.onLoadRequest(() => loadAll(watches))
       watchOtherSaves(labs, screen, started.stopping)
-      watchPodCount(directory.kubeconfig, runtime === 'docker', started.stopping)
+      watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping)
     }
     const showNews = followOwnCode(directory, () => started.supervisor.state().components, watch, screen)
     const timer = setInterval(() => loader?.holdsOutput || showNews(), FOLLOW_EVERY_MS)

@@ -6,7 +6,9 @@ import { runningFunctions } from '#cluster/components/bundle-programs.ts'
 import { heldBackLabs } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
+import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
+import { withSudo } from '#cluster/processes/running-state.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { ownSteps } from '#course/runner/reports/running-parts.ts'
@@ -71,6 +73,8 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   const manifest = join(repositoryRoot, 'kit/examples', isAllSmall(flags.small) ? 'small/web.yaml' : 'hello.yaml')
   const example = withSlashes(relative(process.cwd(), manifest))
   const otherCluster = otherClusterWarning()
+  const asOwner = (command: string) =>
+    isCriRuntime(flags.runtime) && process.env.SUDO_UID ? withSudo(command) : command
   const thingsToTry = [
     'Things to try:',
     '    kubectl get nodes -o wide',
@@ -81,7 +85,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
       : ['Open the Service in your browser:', `    npm run cluster -- open ${service}${name}`]),
     ...(flags.cloud ? TRY_LOAD_BALANCER : []),
     'Kill a component, and see that it restarts:',
-    `    npm run cluster -- kill kube-scheduler${name}`,
+    `    ${asOwner(`npm run cluster -- kill kube-scheduler${name}`)}`,
     `    npm run cluster -- status${name}`,
     'Watch the cluster in your browser:',
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}`,
@@ -99,7 +103,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     '',
     ...(otherCluster ? [paint.open(otherCluster), ''] : []),
     ...(isReady ? thingsToTry : []),
-    `Logs: ${relative(process.cwd(), directory.logs)}${sep}    Stop: ${flags.detach ? `npm run cluster -- down${name}` : 'Ctrl-C'}`,
+    `Logs: ${relative(process.cwd(), directory.logs)}${sep}    Stop: ${flags.detach ? asOwner(`npm run cluster -- down${name}`) : 'Ctrl-C'}`,
   ]
   const container = readJsonFile<ClusterState>(directory.stateFile)?.container
   if (container)

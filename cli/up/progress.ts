@@ -5,6 +5,7 @@
 
 import type { BootResult, Cluster } from '#cluster/boot/boot.ts'
 import type { BootPhase } from '#cluster/boot/boot-context.ts'
+import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import type { UpFlags } from '../cluster-options.ts'
@@ -22,6 +23,7 @@ export async function bootWithProgress(
   flags: UpFlags,
   onSlowWork: (line: string) => void = () => {},
 ): Promise<BootResult> {
+  const ownRuntime = isCriRuntime(flags.runtime) ? `${flags.runtime}, ` : ''
   const titles: Record<BootPhase, string> = {
     runtime:
       flags.runtime === 'fake'
@@ -30,7 +32,7 @@ export async function bootWithProgress(
     files: `Certificates and programs${flags.mine ? ` with lab ${flags.mine} from labs/` : ''}`,
     host: 'The components run in a container',
     copy: "A copy of etcd's data, before your code runs on it",
-    components: 'etcd, API server, scheduler, controllers, kubelets, kube-proxies',
+    components: `etcd, API server, scheduler, controllers, ${ownRuntime}kubelets, kube-proxies`,
     nodes: 'Nodes become ready',
     pods: 'A test pod gets its files and its network',
   }

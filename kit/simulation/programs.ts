@@ -55,7 +55,7 @@ export const startSchedulerWithoutSpreading: StartComponent = schedulerWith({
 })
 
 export const CLIENT_PROGRAMS: Readonly<
-  Record<Exclude<Program, 'etcd' | 'kube-apiserver' | 'cluster-dns'>, StartComponent>
+  Record<Exclude<Program, 'etcd' | 'kube-apiserver' | 'cluster-dns' | 'container-runtime'>, StartComponent>
 > = {
   'kube-scheduler': schedulerWith(DEFAULT_PROFILE),
 

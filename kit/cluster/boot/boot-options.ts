@@ -1,6 +1,7 @@
 /** What a user can choose about a cluster, and the check of these choices. */
 import type { OwnTexts } from '#loading/own-texts.ts'
 import type { Component, Program } from '../components/components.ts'
+import type { RuntimeName } from '../data/runtime-names.ts'
 import { demandProgram } from '../images/host-program.ts'
 import type { IpFamilies } from '../network/dual-stack.ts'
 import { checkIpvs } from '../network/node-ipvs.ts'
@@ -15,7 +16,7 @@ export interface BootOptions {
   readonly nodes: number
   /** Of a new cluster, 3 unless given. One with data keeps the members that it has. */
   readonly etcdMembers?: number | undefined
-  readonly runtime: 'docker' | 'fake'
+  readonly runtime: RuntimeName
   /** The learner's labs, "3" or "1,4" or "all". */
   readonly mine?: string | undefined
   /** The caller loads the learner's files into the components whenever they are saved. */

@@ -15,20 +15,13 @@ import { ensureCredentials } from '../certificates/credentials.ts'
 import { bundlePrograms } from '../components/bundle-programs.ts'
 import { LAB_OF_PROGRAM, type Program } from '../components/components.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '../data/cluster-directory.ts'
-import { type PodCheck, recordFailure, recordStart } from '../data/last-start.ts'
+import { type PodCheck, recordFailure } from '../data/last-start.ts'
 import { isGone } from '../data/other-folders.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
-import { engineAddress, isEngineHere } from '../engine/engine-place.ts'
-import { ensureDockerEngine } from '../engine/ensure-docker-engine.ts'
-import { ensureHostImage } from '../host/host-image.ts'
-import { claimVolume, volumeOf } from '../host/host-volume.ts'
-import { ensureShopImages } from '../images/shop-images.ts'
-import { isAddressHere } from '../network/host-access.ts'
 import type { ClusterLayout } from '../network/layout.ts'
-import { formerFolder, refuseSecondCopy, removeClusterOf } from '../network/ownership.ts'
-import { describeLeftover, findLeftovers } from '../operations/leftovers.ts'
-import { killLeftoverProcesses, removePodSecrets } from '../operations/teardown.ts'
+import { handOverCluster } from '../operations/hand-over-cluster.ts'
 import { openControlSocket } from '../processes/control-socket.ts'
+import { orphanedComponents } from '../processes/running-state.ts'
 import { BootJournal } from '../readiness/boot-journal.ts'
 import type { Diagnosis } from '../readiness/diagnosis.ts'
 import { untilRulesWritten } from '../readiness/proxy-readiness.ts'
@@ -36,15 +29,12 @@ import { untilNodesReady, untilPodsAreAccepted } from '../readiness/readiness.ts
 import { isAllSmall } from '../small/small-cluster.ts'
 import type { Boot, ReportProgress } from './boot-context.ts'
 import { type BootOptions, checkOptions } from './boot-options.ts'
-import { chooseLayout } from './choose-layout.ts'
-import { type HostContainer, startHostContainer } from './host-container.ts'
-import { prepareImages, startNodeContainers } from './node-containers.ts'
+import { findPlace } from './places/find-place.ts'
 import { correctPodRanges } from './pod-ranges.ts'
 import { mentionWayBack, protectData } from './protect-data.ts'
 import { publishDns } from './publish-dns.ts'
 import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
-import { tryPods } from './try-pods.ts'
 
 export type BootResult = {
   /** The components that keep exiting, by their names. */
@@ -120,89 +110,57 @@ export function createCluster(options: BootOptions): Cluster {
     },
     async stop() {
       await steps.stop()
-      rmSync(directory.stateFile, { force: true })
+      // A start that was refused has not ended the processes of a crashed one, and `down` must still find them.
+      if ((await orphanedComponents(directory)).length === 0) rmSync(directory.stateFile, { force: true })
+      handOverCluster(directory)
     },
   }
 }
 
-/** A step that is not awaited at once runs beside the next ones. */
+/** The phases of a boot. A step that is not awaited at once runs beside the next ones. */
 async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck | undefined }> {
-  const { options, directory, docker, steps, report } = boot
-  const withDocker = options.runtime === 'docker'
+  const { options, directory, steps, report } = boot
 
   report('runtime')
-  const reportSlowWork = (detail: string) => report('runtime', detail, true)
-  if (withDocker) await ensureDockerEngine(reportSlowWork)
-  const inContainer = withDocker && !(await steps.run(() => isEngineHere(docker)))
-  await checkOptions(options, inContainer)
-  if (withDocker && !inContainer) await steps.run(() => refuseSecondCopy(docker, directory))
+  const place = await findPlace(boot)
+  await checkOptions(options, place.inContainer)
   // Before ports are chosen: the processes of a crashed predecessor would hold them.
-  await steps.run(() => killLeftoverProcesses(directory))
-  // Its host container may still be cleaning up, and would remove what this boot makes. And the containers of a
-  // renamed folder have the old paths.
-  if (inContainer || (withDocker && formerFolder(directory))) await steps.run(() => removeClusterOf(docker, directory))
-  if (inContainer) {
-    await steps.run(() => claimData(boot))
-    // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
-    await ensureHostImage(docker, reportSlowWork)
-  }
-  // A cluster in one process needs the bundles only to tell which of the learner's functions it can call.
-  const programs =
-    options.inProcess && !options.mine
-      ? undefined
-      : steps.run(() => bundlePrograms(directory, options, { texts: boot.texts }))
+  await place.prepare()
 
-  let host: HostContainer | undefined
-  // It runs after the containers have been removed.
-  steps.onStop(() => removePodSecrets(docker, directory, host !== undefined))
-  if (withDocker) {
-    report('runtime', 'network')
-    steps.onStop(() => removeClusterOf(docker, directory))
-  }
-  const layout = await steps.run(() => chooseLayout(boot, inContainer))
-  if (withDocker) recordStart(directory, engineAddress())
+  const programs = bundleIfNeeded(boot)
+  const layout = await place.createNetwork()
   stopWithFolder(boot)
   const files = Promise.all([programs, steps.run(() => ensureCredentials(directory, layout))])
   // Its error is thrown where it is awaited.
   files.catch(() => {})
-
-  if (inContainer) {
-    report('files')
-    await files
-    report('host')
-    host = await steps.run(() => startHostContainer(boot, layout))
-  } else if (withDocker) {
-    await steps.run(() => prepareImages(boot))
-    report('runtime', 'node containers')
-  }
-  const nodeContainers = steps.run(async () => (withDocker ? startNodeContainers(boot, layout, inContainer) : []))
-  const shopImages = withDocker && steps.run(() => ensureShopImages(docker))
-  if (!inContainer) {
-    // The control plane listens on the bridge, which Podman makes only for the first container.
-    if (!(await isAddressHere(layout.network.gateway))) await nodeContainers
-    report('files')
-    await files
-  }
+  const machines = await place.startMachines(layout, files)
+  const { host } = machines
 
   // It is loaded only now, so that a start without a cloud takes no longer.
   if (options.cloud) await steps.run(async () => (await import('./open-cloud.ts')).openCloud(boot, layout, host))
 
-  const wayBack = await steps.run(() => protectData(boot, inContainer))
+  const wayBack = await steps.run(() => protectData(boot, place.inContainer))
   boot.journal.wayBack = wayBack
 
   report('components')
   const startedMs = await (host?.now() ?? Date.now())
-  await steps.run(() => startComponents(boot, layout, nodeContainers, host))
-  const checking = withDocker ? steps.run(() => tryPods(boot, layout, host)) : undefined
-  await shopImages
+  await steps.run(() => startComponents(boot, layout, machines))
+  const checking = machines.tryPods && steps.run(machines.tryPods)
+  await machines.images
 
   report('nodes')
-  const ready = await waitForComponents(boot, layout, startedMs, await nodeContainers)
+  const ready = await waitForComponents(boot, layout, startedMs, await machines.nodeContainers)
   if (checking) report('pods')
   const podCheck = await checking
   if (ready) await waitForRecovery(boot)
   if (ready && wayBack) mentionWayBack(boot, wayBack)
   return { ready, podCheck }
+}
+
+/** A cluster in one process needs the bundles only to tell which of the learner's functions it can call. */
+function bundleIfNeeded({ options, directory, texts, steps }: Boot): Promise<void> | undefined {
+  if (options.inProcess && !options.mine) return undefined
+  return steps.run(() => bundlePrograms(directory, options, { texts }))
 }
 
 /** Returns whether the cluster has become ready. */
@@ -231,15 +189,6 @@ async function waitForComponents(
 async function waitForRecovery({ journal, steps }: Boot): Promise<void> {
   const readyMs = Date.now()
   while (journal.isUndecided(readyMs) && !steps.stopped) await sleep(100)
-}
-
-/** A new cluster may have a predecessor in the same place, whose folder was deleted without its volume. */
-async function claimData({ docker, directory, warn }: Boot): Promise<void> {
-  await claimVolume(docker, directory, warn)
-  if (volumeOf(directory)) return
-  for (const leftover of await findLeftovers(docker, [])) {
-    if (leftover.folder === directory.root) warn(`This cluster starts empty. ${describeLeftover(leftover)}`)
-  }
 }
 
 /** The components know their files by their paths, so they cannot follow a folder that is renamed. */

@@ -5,23 +5,14 @@ import { createDirectories, nameFlag, readJsonFile } from '../data/cluster-direc
 import { foundersOf, membersInFolder } from '../data/stored-members.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { membersInVolume } from '../host/volume-data.ts'
-import { clusterCidrV6 } from '../network/dual-stack.ts'
-import { rangesOfThisMachine } from '../network/host-routes.ts'
-import { type ClusterLayout, decideLayout } from '../network/layout.ts'
-import { hostContainerIpOf, nodeIpOf, podCidrOf } from '../network/network.ts'
-import { claimClusterNetwork } from '../network/ownership.ts'
+import { type ClusterLayout, decideLayout, type LayoutOptions } from '../network/layout.ts'
 import type { Boot } from './boot-context.ts'
 
-/** With simulated pods, all addresses are on loopback. */
-const PRETENDED_NETWORK = { subnet: '10.244.0.0/16', gateway: '127.0.0.1' }
-
-/** With Docker, this also creates the cluster's network. */
 export async function chooseLayout(
   { options, directory, docker, warn }: Boot,
   inContainer: boolean,
+  addresses: Pick<LayoutOptions, 'claimNetwork' | 'nodeAddresses'>,
 ): Promise<ClusterLayout> {
-  const withDocker = options.runtime === 'docker'
-  const secondRange = options.ipFamily === 'dual' ? clusterCidrV6 : undefined
   createDirectories(directory)
   const portBefore = readJsonFile<ClusterLayout>(directory.layoutFile)?.apiServerPort
   const volume = volumeOf(directory)
@@ -36,17 +27,7 @@ export async function chooseLayout(
     etcdMembers,
     nodes: options.nodes,
     apiServerPort: options.apiServerPort,
-    async claimNetwork(lastTime) {
-      if (!withDocker) return { ...PRETENDED_NETWORK, dockerName: options.name }
-      // If the bridge is not on this machine, it cannot collide with this machine's networks.
-      const avoid = inContainer ? [] : await rangesOfThisMachine()
-      const network = await claimClusterNetwork(docker, directory, { lastTime, avoid, subnetV6: secondRange })
-      return inContainer ? { ...network, gateway: hostContainerIpOf(network) } : network
-    },
-    nodeAddresses: (network, ordinal) => ({
-      ip: withDocker ? nodeIpOf(network, ordinal) : '127.0.0.1',
-      podCidr: withDocker ? podCidrOf(network, ordinal) : `10.244.${ordinal}.0/24`,
-    }),
+    ...addresses,
   })
   const { apiServerPort } = layout
   if (options.apiServerPort === undefined && portBefore !== undefined && portBefore !== apiServerPort)

@@ -15,7 +15,8 @@ import { start as kubeScheduler } from '../programs/kube-scheduler.ts'
 import { start as kubelet } from '../programs/kubelet.ts'
 import type { StartProgram } from '../programs/program.ts'
 
-const START: Readonly<Record<Program, StartProgram>> = {
+/** A container runtime is missing, because --in-process is refused with one. */
+const START: Readonly<Partial<Record<Program, StartProgram>>> = {
   etcd,
   'kube-apiserver': kubeApiserver,
   'kube-scheduler': kubeScheduler,
@@ -28,7 +29,7 @@ const START: Readonly<Record<Program, StartProgram>> = {
 
 /** Starts all at once; each waits for what it needs by itself. Stopping goes the other way round. */
 export async function startInProcess(components: readonly Component[]): Promise<RunningComponent> {
-  const running = await Promise.all(components.map(({ program, args }) => START[program](args)))
+  const running = await Promise.all(components.map(({ program, args }) => START[program]!(args)))
   return {
     async stop() {
       for (const component of running.reverse()) await component.stop()

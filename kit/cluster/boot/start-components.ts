@@ -15,17 +15,11 @@ import type { ClusterLayout } from '../network/layout.ts'
 import { startSupervisor } from '../processes/supervisor.ts'
 import type { Boot } from './boot-context.ts'
 import type { HostContainer } from './host-container.ts'
+import type { Machines } from './places/place.ts'
 
-/**
- * @param nodeContainers resolves when they run. Kubelets and kube-proxies need them.
- * @param host absent if the components run on this machine
- */
-export async function startComponents(
-  boot: Boot,
-  layout: ClusterLayout,
-  nodeContainers: Promise<unknown>,
-  host?: HostContainer,
-): Promise<void> {
+/** The components of a node wait until its container runs, and its kubelet until the runtime has the kit's images. */
+export async function startComponents(boot: Boot, layout: ClusterLayout, machines: Machines): Promise<void> {
+  const { host, nodeContainers } = machines
   const { options, directory, journal, texts, controlSocket } = boot
   const planned = planComponents({ ...options, directory, layout })
   const components = planned.filter(({ program }) => !options.without?.includes(program))
@@ -44,7 +38,10 @@ export async function startComponents(
   if (options.trace) for (const { name } of components) await host?.follow(traceFileOf(directory, name))
   await nodeContainers
   boot.steps.throwIfStopped()
-  supervisor.add(components.filter(isOfNode))
+  const isRuntime = ({ program }: Component) => program === 'container-runtime'
+  supervisor.add(components.filter(isRuntime))
+  await machines.prepareRuntimes?.()
+  supervisor.add(components.filter((component) => isOfNode(component) && !isRuntime(component)))
   const stopping = new AbortController()
   boot.steps.onStop(() => stopping.abort())
   options.onStarted?.({ components, texts, supervisor, controlSocket, stopping: stopping.signal })

@@ -13,11 +13,16 @@ import type { HostContainer } from './host-container.ts'
 /** The check in the host container keeps its own time limit, but it must first be started. */
 const HOST_DELAY_MS = 15_000
 
-/** The node containers must run. Never rejects. */
+/**
+ * The node containers must run. Never rejects.
+ *
+ * @param ofRuntime what a test pod on the node's own runtime has shown, if it has one
+ */
 export async function tryPods(
   { docker, directory, steps }: Boot,
   layout: ClusterLayout,
   host: HostContainer | undefined,
+  ofRuntime: PodCheck = { result: 'passed' },
 ): Promise<PodCheck> {
   const node = layout.nodes[0]!
   const place: TestPodPlace = {
@@ -31,7 +36,10 @@ export async function tryPods(
     kubeletFolder: directory.kubeletFolder(node.name),
   }
   const { signal } = steps
-  const found = await (host ? checkInHost(host, place, signal).catch(notChecked) : checkPods(docker, place, { signal }))
+  const ofEngine = await (host
+    ? checkInHost(host, place, signal).catch(notChecked)
+    : checkPods(docker, place, { signal }))
+  const found = ofEngine.result === 'failed' || ofRuntime.result === 'passed' ? ofEngine : ofRuntime
   const again = `To check again, type "npm run cluster -- down${nameFlag(directory.name)}", and start the cluster once more.`
   const check = found.result === 'failed' ? { ...found, message: `${found.message}\n${again}` } : found
   if (!steps.stopped) recordPodCheck(directory, check)

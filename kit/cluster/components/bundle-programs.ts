@@ -21,16 +21,18 @@ export interface CodeOptions
 /** Throws with the file and line of a syntax error. By default, it bundles all programs from the files on the disk. */
 export async function bundlePrograms(
   directory: ClusterDirectory,
-  { mine, small, ownFiles }: CodeOptions,
-  { programs = programsOf(small), texts }: { programs?: readonly Program[]; texts?: OwnTexts } = {},
+  { mine, small, ownFiles, runtime }: CodeOptions,
+  { programs = programsOf({ small, runtime }), texts }: { programs?: readonly Program[]; texts?: OwnTexts } = {},
 ): Promise<void> {
   const sources = programs.map((program) => sourceOf(program, small))
   const only = ownFiles ?? (mine && small ? filesInUse(small) : undefined)
   await ensurePrograms({ programs: sources, directory: directory.programs, mine, only, texts })
 }
 
-export function programsInUse({ small, without = [], etcdEndpoints }: CodeOptions): Program[] {
-  return programsOf(small).filter((program) => !without.includes(program) && !(program === 'etcd' && etcdEndpoints))
+export function programsInUse({ small, runtime, without = [], etcdEndpoints }: CodeOptions): Program[] {
+  return programsOf({ small, runtime }).filter(
+    (program) => !without.includes(program) && !(program === 'etcd' && etcdEndpoints),
+  )
 }
 
 /** What the program's bundle has now. Undefined if it has no file of the learner's labs. */
@@ -65,7 +67,8 @@ function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud }: CodeOp
   const files: string[] = []
   if (cloud) files.push('labs/04-controllers/src/cloud/load-balancer.ts')
   if (!schedulerConfig) files.push('labs/03-scheduler/src/own-plugin.ts')
-  if (runtime === 'fake') files.push('labs/05-kubelet/src/docker-runtime.ts', 'labs/06-kube-proxy/src/stale-flows.ts')
+  if (runtime !== 'docker') files.push('labs/05-kubelet/src/docker-runtime.ts')
+  if (runtime === 'fake') files.push('labs/06-kube-proxy/src/stale-flows.ts')
   if (runtime === 'fake' || proxyMode !== 'nftables') files.push('labs/06-kube-proxy/src/nftables.ts')
   return files
 }

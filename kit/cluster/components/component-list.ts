@@ -2,6 +2,8 @@
  * Which components a cluster has, and as whom each of them talks to the API server. `npm start` makes a process of
  * each, and the simulated cluster runs the same list in memory.
  */
+import { type CriRuntimeName, isCriRuntime } from '../data/runtime-names.ts'
+
 export const PROGRAMS = [
   'etcd',
   'kube-apiserver',
@@ -12,13 +14,14 @@ export const PROGRAMS = [
   'kube-proxy',
   'cluster-dns',
 ] as const
-export type Program = (typeof PROGRAMS)[number]
+/** A container runtime is not part of Kubernetes. Only a node with containerd or CRI-O has it as a component. */
+export type Program = (typeof PROGRAMS)[number] | 'container-runtime'
 
 export interface ListedComponent {
   /** Unique in the cluster: "etcd-1", "kubelet-node-2". Names its log file and its place in `status`. */
   readonly name: string
   readonly program: Program
-  /** Only kubelets and proxies belong to a node. */
+  /** Only kubelets, proxies and container runtimes belong to a node. */
   readonly node?: string
 }
 
@@ -40,8 +43,14 @@ export function listComponents(etcdMembers: readonly string[], nodes: readonly s
   ]
 }
 
+/** Its name says which runtime it is: "containerd-node-1". */
+export function runtimeComponent(runtime: CriRuntimeName, node: string): ListedComponent {
+  return { name: `${runtime}-${node}`, program: 'container-runtime', node }
+}
+
 /** "etcd-1" is a process of the program `etcd`. */
 export function programOf(component: string): Program {
+  if (isCriRuntime(component.split('-node-')[0])) return 'container-runtime'
   return component.replace(/^(etcd|kubelet|kube-proxy)-.*$/, '$1') as Program
 }
 

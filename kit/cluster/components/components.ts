@@ -6,6 +6,7 @@
  */
 import { join } from 'node:path'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { type CriRuntimeName, isCriRuntime, type RuntimeName } from '../data/runtime-names.ts'
 import { CLUSTER_DNS_IP, CLUSTER_DOMAIN, SERVICE_CIDR, TOKEN_ISSUER } from '../network/cluster-services.ts'
 import {
   clusterCidrV6,
@@ -18,8 +19,16 @@ import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
 import { networkName } from '../network/network.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 import type { ProxyMode } from '../network/proxy-mode.ts'
+import { runtimeFiles } from '../runtimes/runtime-recipe.ts'
 import { isAllSmall, type SmallLabs } from '../small/small-cluster.ts'
-import { type ListedComponent, listComponents, PROGRAMS, type Program, SMALL_PROGRAM_NAMES } from './component-list.ts'
+import {
+  type ListedComponent,
+  listComponents,
+  PROGRAMS,
+  type Program,
+  runtimeComponent,
+  SMALL_PROGRAM_NAMES,
+} from './component-list.ts'
 import { UNSERVED_RESOURCES } from './unserved-resources.ts'
 
 export { PROGRAMS, type Program } from './component-list.ts'
@@ -36,6 +45,7 @@ export const LAB_OF_PROGRAM: Readonly<Record<Program, number>> = {
   'kube-controller-manager': 4,
   'cloud-controller-manager': 4,
   kubelet: 5,
+  'container-runtime': 5,
   'kube-proxy': 6,
   'cluster-dns': 6,
 }
@@ -43,7 +53,7 @@ export const LAB_OF_PROGRAM: Readonly<Record<Program, number>> = {
 export interface ComponentOptions {
   readonly directory: ClusterDirectory
   readonly layout: ClusterLayout
-  readonly runtime: 'docker' | 'fake'
+  readonly runtime: RuntimeName
   /** Use these instead of members of our own: `http://127.0.0.1:2379`. */
   readonly etcdEndpoints?: readonly string[] | undefined
   readonly proxyMode?: ProxyMode | undefined
@@ -68,13 +78,16 @@ export function planComponents(options: ComponentOptions): Component[] {
   const { etcdMembers, nodes } = options.layout
   const members = options.etcdEndpoints ? [] : etcdMembers.map(({ name }) => name)
   const nodeNames = nodes.map(({ name }) => name)
-  return listComponents(members, nodeNames)
-    .filter(({ program }) => programsOf(options.small).includes(program))
+  const { runtime } = options
+  const runtimes = isCriRuntime(runtime) ? nodeNames.map((node) => runtimeComponent(runtime, node)) : []
+  return [...listComponents(members, nodeNames), ...runtimes]
+    .filter(({ program }) => programsOf(options).includes(program))
     .map((component) => plan(options, component))
 }
 
-export function programsOf(small: SmallLabs | undefined): readonly Program[] {
-  return isAllSmall(small) ? SMALL_PROGRAM_NAMES : PROGRAMS
+export function programsOf({ small, runtime }: Pick<ComponentOptions, 'small' | 'runtime'>): readonly Program[] {
+  if (isAllSmall(small)) return SMALL_PROGRAM_NAMES
+  return isCriRuntime(runtime) ? [...PROGRAMS, 'container-runtime'] : PROGRAMS
 }
 
 /** The name of the program's file in kit/cluster/programs. A small one takes the same flags as its big one. */
@@ -122,16 +135,18 @@ function plan(options: ComponentOptions, { name, program, node }: ListedComponen
       return kubelet(options, ownNode())
     case 'kube-proxy':
       return kubeProxy(options, ownNode())
+    case 'container-runtime':
+      return { name, program, args: containerRuntimeFlags(options, ownNode()) }
   }
 }
 
 export function isOfNode({ program }: Component): boolean {
-  return program === 'kubelet' || program === 'kube-proxy'
+  return program === 'kubelet' || program === 'kube-proxy' || program === 'container-runtime'
 }
 
 /**
- * How Node.js runs a program. The API server calls webhooks, and the kubelet runs credential helpers, which call registries. The other
- * programs talk only within the cluster. They do not read the public certificate authorities, which takes longer than the rest of Node's start.
+ * How Node.js runs a program. The API server calls webhooks, and the kubelet's credential helpers and a container runtime call
+ * registries. The other programs talk only within the cluster. They do not read the public certificate authorities, which takes longer than the rest of Node's start.
  *
  * @param isThisNode false for the Node in the host container, which may know other flags, and does not get the user's variables
  */
@@ -141,7 +156,7 @@ export function nodeOptionsOf(
 ): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
   // DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it.
   const flags = ['--disable-warning=DEP0123']
-  if (program === 'kube-apiserver' || program === 'kubelet') return { flags, environment: {} }
+  if (['kube-apiserver', 'kubelet', 'container-runtime'].includes(program)) return { flags, environment: {} }
   const environment = { NODE_EXTRA_CA_CERTS: undefined, SSL_CERT_FILE: '', SSL_CERT_DIR: '' }
   flags.push('--use-openssl-ca')
   // Companies set NODE_USE_SYSTEM_CA or --use-system-ca. Node 26 refuses to start with two sources of authorities.
@@ -313,6 +328,7 @@ function kubelet(options: ComponentOptions, node: NodeLayout): Component {
       pki('ca.crt'),
       '--runtime',
       runtime,
+      ...(isCriRuntime(runtime) ? runtimeEndpoint(options, node, runtime) : []),
       '--cluster-name',
       dockerName,
       '--network',
@@ -330,9 +346,35 @@ function kubelet(options: ComponentOptions, node: NodeLayout): Component {
       '--pod-manifest-path',
       join(directory.kubeletFolder(node.name), 'manifests'),
       ...(evictionHard ? ['--eviction-hard', evictionHard] : []),
-      ...(options.watch && runtime === 'docker' ? ['--max-pods', String(MAX_PODS_UNDER_WATCH)] : []),
+      ...(options.watch && runtime !== 'fake' ? ['--max-pods', String(MAX_PODS_UNDER_WATCH)] : []),
     ],
   }
+}
+
+function runtimeEndpoint({ directory, layout }: ComponentOptions, node: NodeLayout, runtime: CriRuntimeName): string[] {
+  const { socket } = runtimeFiles(directory, layout.dockerName ?? directory.name, node.name, runtime)
+  return ['--container-runtime-endpoint', `unix://${socket}`]
+}
+
+function containerRuntimeFlags({ directory, layout, runtime }: ComponentOptions, node: NodeLayout): string[] {
+  return [
+    '--runtime',
+    runtime,
+    '--cluster-name',
+    layout.dockerName ?? directory.name,
+    '--node',
+    node.name,
+    '--node-ip',
+    node.ip,
+    '--pod-cidr',
+    node.podCidr,
+    '--gateway',
+    layout.network.gateway,
+    '--data-dir',
+    directory.data,
+    '--kubelet-dir',
+    directory.kubeletFolder(node.name),
+  ]
 }
 
 function kubeProxy(options: ComponentOptions, node: NodeLayout): Component {
@@ -341,7 +383,7 @@ function kubeProxy(options: ComponentOptions, node: NodeLayout): Component {
   const { gateway } = layout.network
   const { ips, podCidrs } = networksOf(options, node)
   const container =
-    runtime === 'docker'
+    runtime !== 'fake'
       ? ['--node-container', nodeContainerName(dockerName, node.name), '--healthz-bind-address', gateway]
       : []
   return {

@@ -1,5 +1,6 @@
 /** What the supervisor writes into the state file of a running cluster, and other commands read there. */
 import type { BundledCode } from '#loading/own-texts.ts'
+import type { RuntimeName } from './runtime-names.ts'
 
 export interface LoadedCode extends BundledCode {
   /** The size of the component's log when it first ran this code. */
@@ -32,7 +33,7 @@ export interface ClusterState {
   /** The labs whose components are the small ones. */
   readonly small?: readonly number[]
   readonly schedulerConfig?: string
-  readonly runtime: 'docker' | 'fake'
+  readonly runtime: RuntimeName
   /** The name of the container in which the components run. Their process ids are then those in there. */
   readonly container?: string
   /** The nodes that the user has switched off. Their components are stopped. */

@@ -4,11 +4,14 @@
  */
 import { join } from 'node:path'
 import { type ClusterDirectory, readJsonFile, writeJsonFile } from './cluster-directory.ts'
+import type { RuntimeName } from './runtime-names.ts'
 
 export interface LastStart {
   readonly folder: string
   /** The engine's address. */
   readonly engine: string
+  /** Absent in what earlier versions wrote, which knew only Docker. */
+  readonly runtime?: RuntimeName
   /** Why the cluster has stopped by itself. */
   readonly failure?: string
   /** Absent until the check has ended, and in what earlier versions wrote. */
@@ -29,8 +32,8 @@ export function lastStartOf(place: Place): LastStart | undefined {
   return typeof record?.folder === 'string' ? record : undefined
 }
 
-export function recordStart(place: Place, engine: string): void {
-  writeJsonFile(recordFile(place), { folder: place.root, engine })
+export function recordStart(place: Place, engine: string, runtime: RuntimeName = 'docker'): void {
+  writeJsonFile(recordFile(place), { folder: place.root, engine, runtime })
 }
 
 /** @param failure undefined removes the recorded one */

@@ -17,6 +17,7 @@ import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import { type ComponentAction, sendComponentRequest } from '../processes/control-socket.ts'
 import {
+  demandRightsFor,
   noSuchComponent,
   readState,
   runningState,
@@ -100,6 +101,7 @@ async function findComponent(
 export async function demandRunning(directory: ClusterDirectory): Promise<ClusterState> {
   const state = await runningState(directory)
   if (!state) throw new Error(`The cluster "${directory.name}" is not running.`)
+  demandRightsFor(directory)
   return state
 }
 

@@ -17,7 +17,11 @@ export async function problemAtEngine(docker: Dockerode, directory: ClusterDirec
   const state = await runningState(directory)
   if (!state) return leftContainers(docker, directory)
   if (state.runtime === 'fake') return undefined
-  return (await otherEngine(docker, directory)) ?? missingImages(docker, directory)
+  // The other runtimes have their own copies of the images.
+  return (
+    (await otherEngine(docker, directory)) ??
+    (state.runtime === 'docker' ? missingImages(docker, directory) : undefined)
+  )
 }
 
 /** For a cluster that runs. Another engine may have containers with the same names, which belong to another cluster. */

@@ -71,7 +71,7 @@ async function findNode(directory: ClusterDirectory, node: string): Promise<Foun
         'started with --in-process, or without kubelet and kube-proxy.',
     )
   }
-  const docker = state.runtime === 'docker' ? createEngineClient() : undefined
+  const docker = state.runtime !== 'fake' ? createEngineClient() : undefined
   const problem = docker && (await otherEngine(docker, directory))
   if (problem) throw new Error(problem)
   return { state, components, docker, dockerName }

@@ -19,7 +19,9 @@ import { volumeOf } from '../host/host-volume.ts'
 import { runChoreOnData } from '../host/volume-data.ts'
 import { ownerElsewhere, removeClusterOf } from '../network/ownership.ts'
 import { askToStop, removeDeadSocket } from '../processes/control-socket.ts'
-import { orphanedComponents, readState, runningState } from '../processes/running-state.ts'
+import { demandRightsFor, orphanedComponents, readState, runningState } from '../processes/running-state.ts'
+import { removeRuntimeRemains } from '../runtimes/runtime-remains.ts'
+import { handOverCluster } from './hand-over-cluster.ts'
 
 const SUPERVISOR_GRACE_MS = 30_000
 const KILLED_GRACE_MS = 10_000
@@ -37,6 +39,7 @@ export interface TearDownReport {
 /** Stops a running cluster and cleans up after a crashed one. */
 export async function tearDown(directory: ClusterDirectory): Promise<TearDownReport> {
   const running = await runningState(directory)
+  demandRightsFor(directory)
   if (running) {
     if (!(await askToStop(running.controlSocket))) signal(running.supervisorPid, 'SIGTERM')
     await untilGone([running.supervisorPid], SUPERVISOR_GRACE_MS)
@@ -49,18 +52,26 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
   const docker = createEngineClient()
   const withDocker = await answers(docker)
   const containers = withDocker ? await removeClusterOf(docker, directory) : 0
+  await removeRuntimeRemains(directory)
   rmSync(directory.stateFile, { force: true })
   recordFailure(directory, undefined)
   const lastEngine = lastStartOf(directory)?.engine
   const isReached = hasCleanedUp || containers > 0 || (withDocker && lastEngine === engineAddress())
   // A host container that shut down normally has already removed the containers and Secrets.
   if (isReached || !lastEngine) await removePodSecrets(docker, directory, containers > 0)
+  handOverCluster(directory)
   return {
     found: running ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',
     sameNameElsewhere: withDocker ? await ownerElsewhere(docker, directory) : undefined,
     unreachedEngine: isReached ? undefined : lastEngine,
     hasEngine: withDocker,
   }
+}
+
+/** Removes the cluster's containers and network, and with them the nodes' own runtimes. */
+export async function removeNodes(docker: Dockerode, directory: ClusterDirectory): Promise<void> {
+  await removeClusterOf(docker, directory)
+  await removeRuntimeRemains(directory)
 }
 
 /** For a cluster whose containers are gone. A failure is only reported, because the cluster must stop in any case. */

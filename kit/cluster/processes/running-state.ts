@@ -2,10 +2,11 @@
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { commandLine } from '#kit/system/processes.ts'
-import { listComponents } from '../components/component-list.ts'
+import { listComponents, runtimeComponent } from '../components/component-list.ts'
 import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
 import { isGone, isSameFolder } from '../data/other-folders.ts'
+import { CRI_RUNTIMES, isCriRuntime } from '../data/runtime-names.ts'
 import { isListening } from './control-socket.ts'
 
 /** The state of a cluster whose supervisor runs, or undefined. Throws if it belongs to another user. */
@@ -53,6 +54,24 @@ async function hasSupervisor({ supervisorPid, controlSocket }: ClusterState): Pr
   return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder))
 }
 
+/**
+ * For commands that change a cluster. After a start with `sudo`, the user can read its state, but cannot signal its
+ * processes. After a crash, its data is still root's.
+ */
+export function demandRightsFor(directory: ClusterDirectory): void {
+  const runtime = readState(directory)?.runtime
+  if (!isCriRuntime(runtime) || process.getuid?.() === 0) return
+  throw new Error(
+    `The cluster "${directory.name}" was started as root, with --runtime ${runtime}. Until it is stopped, only root ` +
+      `can change it, so use sudo. To stop it: ${withSudo(`npm run cluster -- down${nameFlag(directory.name)}`)}`,
+  )
+}
+
+/** sudo has a PATH of its own, which lacks a Node that is installed in the user's home folder. */
+export function withSudo(command: string): string {
+  return `sudo env "PATH=$PATH" ${command}`
+}
+
 export function noSuchComponent(component: string, known: readonly string[]): string {
   const list = known.length > 0 ? `It has ${known.join(', ')}.` : 'It has none yet.'
   return `The cluster has no component "${component}". ${list}`
@@ -83,7 +102,8 @@ export function switchedOffNodeOf(
   return nodesOff.find((node) => componentsOfNode(node).includes(component))
 }
 
-/** The names of its kubelet and its kube-proxy. A cluster that was started with `--without` may lack them. */
+/** The names that its kubelet, its kube-proxy and its container runtime have, if the cluster has these components. */
 export function componentsOfNode(node: string): string[] {
-  return listComponents([], [node]).flatMap((component) => (component.node ? [component.name] : []))
+  const components = [...listComponents([], [node]), ...CRI_RUNTIMES.map((runtime) => runtimeComponent(runtime, node))]
+  return components.flatMap((component) => (component.node ? [component.name] : []))
 }

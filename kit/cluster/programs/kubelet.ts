@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { familyOf } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -20,6 +21,7 @@ import { traceRuntime } from '#kubelet/given/runtime/trace-runtime.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { type ClusterDns, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import type { RunAsRoot } from '#kubelet/given/volumes/run-as-root.ts'
+import { isCriRuntime, RUNTIMES } from '../data/runtime-names.ts'
 import { engineFiles } from '../host/engine-files.ts'
 import { nodeContainerName, runInNode } from '../network/node-container.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
@@ -29,6 +31,7 @@ import { withVolumesIn } from './own-volumes.ts'
 import { countOf, millisecondsOf, parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 
 const LOG_ROTATION_MS = 10_000
+const RUNTIME_WAIT_MS = 250
 /** Where the node container listens for the kubelet, and sends callers on to this process. */
 const NODE_KUBELET_PORT = 10250
 
@@ -86,11 +89,18 @@ function networksOf({ nodeIp, podCidr }: Flags): [NodeNetwork, NodeNetwork | und
   return [first, second]
 }
 
-function clusterDns({ clusterDns: address, clusterDomain: domain, resolvConf }: Flags): ClusterDns | undefined {
+function clusterDns({
+  clusterDns: address,
+  clusterDomain: domain,
+  resolvConf,
+  runtime,
+}: Flags): ClusterDns | undefined {
   if (!address) return undefined
   return {
     address,
     domain,
+    // The node's name server is on its loopback address, which these pods do not share. The cluster's one forwards.
+    nodeServer: isCriRuntime(runtime) ? address : undefined,
     hostSearches: existsSync(resolvConf) ? searchDomainsOf(readFileSync(resolvConf, 'utf8')) : [],
   }
 }
@@ -104,9 +114,9 @@ function shutdownGrace({ shutdownGracePeriod, shutdownGracePeriodCriticalPods }:
   return { totalSeconds, criticalSeconds }
 }
 
-/** With Docker, a node is a container. With other runtimes, it is this machine. */
+/** The nodes of `npm start` are containers. With only an endpoint of a runtime, the node is this machine. */
 function hasNodeContainer({ runtime, containerRuntimeEndpoint }: Flags): boolean {
-  return runtime === 'docker' && !containerRuntimeEndpoint
+  return isCriRuntime(runtime) || (runtime === 'docker' && !containerRuntimeEndpoint)
 }
 
 function runInNodeOf({ clusterName, hostnameOverride }: Flags): RunAsRoot {
@@ -116,19 +126,25 @@ function runInNodeOf({ clusterName, hostnameOverride }: Flags): RunAsRoot {
 
 async function runtimeFor(flags: Flags, client: ApiClient): Promise<RuntimeService & ImageService> {
   if (flags.containerRuntimeEndpoint) return criRuntime(flags, flags.containerRuntimeEndpoint)
+  if (isCriRuntime(flags.runtime)) throw new Error(`--runtime ${flags.runtime} needs --container-runtime-endpoint`)
   return flags.runtime === 'fake' ? bootFakeRuntime(client, flags.hostnameOverride) : dockerRuntime(flags)
 }
 
-async function criRuntime({ clusterName, hostnameOverride: nodeName, podCidr, rootDir }: Flags, endpoint: string) {
+async function criRuntime(flags: Flags, endpoint: string) {
+  const { clusterName, hostnameOverride: nodeName, podCidr, rootDir } = flags
   // Loaded only here: the kubelets of Docker need no gRPC.
   const { connectCri } = await import('#kubelet/given/cri/cri-client.ts')
   const { createCriRuntime } = await import('#kubelet/given/cri/cri-runtime.ts')
   const client = connectCri(endpoint.startsWith('/') ? `unix://${endpoint}` : endpoint)
+  // A node's own runtime starts together with its kubelet, as when the node is switched on.
+  while (hasNodeContainer(flags) && !(await client.call('Version').catch(() => false))) await sleep(RUNTIME_WAIT_MS)
   // For runtimes that configure their network plugin with it.
   await client.call('UpdateRuntimeConfig', { runtimeConfig: { networkConfig: { podCidr } } }).catch((cause: Error) => {
     throw new Error(`the container runtime at ${endpoint} cannot be used: ${cause.message}`, { cause })
   })
-  const runtime = createCriRuntime(client, { clusterName, nodeName, logDirectory: resolve(rootDir, 'pod-logs') })
+  const cgroupRoot = hasNodeContainer(flags) ? nodeContainerName(clusterName, nodeName) : undefined
+  const logDirectory = resolve(rootDir, 'pod-logs')
+  const runtime = createCriRuntime(client, { clusterName, nodeName, logDirectory, cgroupRoot })
   // A failed operation is retried the next time.
   setInterval(() => void runtime.rotateLogs().catch(() => {}), LOG_ROTATION_MS).unref()
   return runtime
@@ -161,7 +177,7 @@ function readFlags(argv: readonly string[]) {
     'local-volume-dir <path>': 'directory of provisioned volumes, as for the controller manager',
     'address <ip>': ['address of the server for logs and exec', '127.0.0.1'],
     'port <port>': ['port of the server for logs and exec', String(NODE_KUBELET_PORT)],
-    'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
+    'runtime <name>': ['container runtime', 'docker', RUNTIMES],
     'container-runtime-endpoint <url>':
       'socket of a CRI runtime to use instead: unix:///run/containerd/containerd.sock',
     'pod-manifest-path <directory>': 'manifests of static pods, which run without the API server',

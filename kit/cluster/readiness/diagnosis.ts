@@ -23,7 +23,7 @@ export interface ComponentLog {
   readonly keepsExiting?: string | undefined
 }
 
-const IN_ORDER_OF_NEED: readonly Program[] = ['etcd', 'kube-apiserver', 'kubelet', 'kube-proxy']
+const IN_ORDER_OF_NEED: readonly Program[] = ['etcd', 'kube-apiserver', 'container-runtime', 'kubelet', 'kube-proxy']
 
 /** @param clusterName for hints at commands */
 export function diagnose(logs: readonly ComponentLog[], clusterName = 'default'): Diagnosis | undefined {

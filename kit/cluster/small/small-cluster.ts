@@ -47,7 +47,7 @@ export function startCommand(directory: ClusterDirectory): string {
   if (directory.name !== (isSmall ? SMALL_CLUSTER : 'default')) flags.push(`--name ${directory.name}`)
   if (mine) flags.push(`--mine ${mine}`)
   if (watch) flags.push('--watch')
-  if (runtime === 'fake') flags.push('--runtime fake')
+  if (runtime && runtime !== 'docker') flags.push(`--runtime ${runtime}`)
   return flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
 }
 

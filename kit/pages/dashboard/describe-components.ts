@@ -64,7 +64,7 @@ function describeRemote(seen: Observations): ComponentView[] {
 
 function viewOf(name: string, report: Report): Omit<ComponentView, 'restarts' | 'canBeKilled'> {
   const state = ({ healthy: 'running', unhealthy: 'down', unknown: undefined } as const)[report.health]
-  const node = /^(?:kubelet|kube-proxy)-(.+)$/.exec(name)?.[1]
+  const node = /^(?:kubelet|kube-proxy|containerd|cri-o)-(.+)$/.exec(name)?.[1]
   return { name, program: programOf(name), node, state, ...report }
 }
 

@@ -132,7 +132,7 @@ function explainComponent(name: string, { components }: Overview, marks: readonl
   const own = component?.name ?? name
   const known = { chain: lastChain(marks, ({ by, about }) => by === own || about === componentId(own)), actions: [] }
   const story = componentStories[component?.program ?? name]
-  const title = componentTitle(own).replace(/^(?!etcd|kube)./, (letter) => letter.toUpperCase())
+  const title = componentTitle(own).replace(/^(?!etcd|kube|containerd|cri-o)./, (letter) => letter.toUpperCase())
   return {
     ...known,
     title,

@@ -133,7 +133,7 @@ const TITLES: Readonly<Record<string, string>> = {
 
 /** Of a component or a program: "scheduler", "kubelet node-2". */
 export function componentTitle(name: string): string {
-  return TITLES[name] ?? name.replace(/^(kubelet|kube-proxy)-/, '$1 ')
+  return TITLES[name] ?? name.replace(/^(kubelet|kube-proxy|containerd|cri-o)-/, '$1 ')
 }
 
 /** Without the hash of its template: "web-…x7k2p". */

@@ -126,7 +126,7 @@ function drawEtcd(members: readonly OverviewComponent[]): HTMLElement {
 
 function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, overview: Overview): HTMLElement {
   const agents = overview.components
-    .filter(({ node }) => node === name)
+    .filter(({ node, program }) => node === name && program !== RUNTIME)
     .map((agent) => {
       const box = button(componentId(agent.name), `box ${agent.state ?? ''}`, agent.program, ownMark(agent.isMine))
       const wire = html('i', { class: `wire ${machine === 'on' ? (agent.state ?? '') : 'down'}` })
@@ -137,7 +137,11 @@ function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, ove
         labelled(box, `${agent.program} of ${name}: ${agent.says}${agent.isMine ? ', your code' : ''}`),
       )
     })
-  const runtime = button(runtimeId(name), `box runtime ${machine === 'off' ? 'down' : ''}`, componentTitle(RUNTIME))
+  // Only containerd and CRI-O are components of their node.
+  const own = overview.components.find(({ node, program }) => node === name && program === RUNTIME)
+  const isDown = machine === 'off' || own?.state === 'down'
+  const id = own ? componentId(own.name) : runtimeId(name)
+  const runtime = button(id, `box runtime ${isDown ? 'down' : ''}`, componentTitle(RUNTIME))
   const says = machine === 'on' ? status : `${machine.replace('-', ' ')} · ${status}`
   const pods = overview.pods.filter(({ node }) => node === name)
   const percent = Math.round(100 * (cpuShare ?? 0))
