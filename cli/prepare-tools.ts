@@ -5,6 +5,7 @@
  */
 import { ensureDockerEngine } from '#cluster/engine/ensure-docker-engine.ts'
 import { aptInstall, hasProgram } from '#cluster/engine/host-packages.ts'
+import { findPluginFolder } from '#cluster/runtimes/pod-network.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Tool } from '#testing/tools.ts'
 import { neededTools } from './needed-tools.ts'
@@ -16,6 +17,7 @@ type DebianTool = Exclude<Tool, 'docker' | `kube${string}`>
 const PACKAGES: Readonly<Record<DebianTool, string>> = {
   bwrap: 'bubblewrap',
   containerd: 'containerd',
+  ptp: 'containernetworking-plugins',
   etcd: 'etcd-server',
   etcdctl: 'etcd-client',
   busybox: 'busybox-static',
@@ -50,7 +52,7 @@ export async function prepareTools(
 
 async function installMissing(programs: readonly DebianTool[], report: (message: string) => void): Promise<void> {
   const missing: DebianTool[] = []
-  for (const program of programs) if (!(await hasProgram(program))) missing.push(program)
+  for (const program of programs) if (!(await isInstalled(program))) missing.push(program)
   if (missing.length === 0) return
   const canInstall = process.getuid?.() === 0 && (await hasProgram('apt-get'))
   if (!process.env.CI || !canInstall) {
@@ -61,4 +63,9 @@ async function installMissing(programs: readonly DebianTool[], report: (message:
   report(`Installing ${packages.join(', ')} with apt`)
   const failure = await aptInstall(packages)
   if (failure !== undefined) report(`apt-get could not install them:\n${failure}`)
+}
+
+/** A network plugin is not on the PATH. */
+async function isInstalled(program: DebianTool): Promise<boolean> {
+  return program === 'ptp' ? findPluginFolder() !== undefined : hasProgram(program)
 }

@@ -13,6 +13,7 @@ export type Tool =
   | 'docker'
   | 'busybox'
   | 'containerd'
+  | 'ptp'
   | 'kubectl'
   | 'etcd'
   | 'etcdctl'
@@ -47,6 +48,8 @@ const probes: Record<Tool, readonly [string, ...string[]]> = {
   docker: [process.execPath, '--import', LOADER, '--input-type=module', '--eval', ENGINE_PROBE],
   busybox: ['busybox', 'true'],
   containerd: ['containerd', '--version'],
+  // A network plugin, which is not on the PATH.
+  ptp: ['sh', '-c', 'ls /usr/lib/cni /usr/libexec/cni /opt/cni/bin | grep -qx ptp'],
   kubectl: ['kubectl', 'version', '--client'],
   etcd: ['etcd', '--version'],
   etcdctl: ['etcdctl', 'version'],
