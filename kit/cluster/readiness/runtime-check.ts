@@ -1,6 +1,6 @@
 /**
  * Tries whether pods work on a node's own runtime, such as containerd. A runtime can answer its kubelet, and yet be
- * unable to start a container or to connect it. So a web server must start there, see a file in the kubelet's folder,
+ * unable to start a container or to connect it. So a server must start there, see a file in the kubelet's folder,
  * and accept a connection from this machine. `pod-check.ts` tries the rest of the way, which is the same as with Docker.
  */
 import { once } from 'node:events'
@@ -17,7 +17,10 @@ import { notChecked, POD_CHECK_TIMEOUT_MS } from './pod-check.ts'
 const PORT = 8080
 const ATTEMPT_MS = 1000
 const PAUSE_MS = 50
-const SERVE = `fs.statSync('/pod/file'); net.createServer((socket) => socket.destroy()).listen(${PORT})`
+const SERVE = `
+  process.on('SIGTERM', () => process.exit())
+  fs.statSync('/pod/file')
+  net.createServer((socket) => socket.destroy()).listen(${PORT})`
 
 export const TEST_POD_UID = 'test-pod'
 const SANDBOX: PodSandboxConfig = {

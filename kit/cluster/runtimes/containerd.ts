@@ -17,8 +17,8 @@ export const containerd: RuntimeRecipe = {
     writeFileSync(file, configuration(files, network))
     return ['containerd', '--config', file]
   },
-  loadCommands({ socket }, archive) {
-    return [['ctr', '--address', socket, '--namespace', 'k8s.io', 'images', 'import', archive]]
+  loadCommand({ socket }, archive) {
+    return ['ctr', '--address', socket, '--namespace', 'k8s.io', 'images', 'import', archive]
   },
 }
 

@@ -21,9 +21,9 @@ export const criO: RuntimeRecipe = {
     writeFileSync(registries, `unqualified-search-registries = ["${DEFAULT_REGISTRY}"]\n`)
     return ['crio', '--config', file, '--config-dir', '', '--registries-conf', registries]
   },
-  loadCommands({ dataFolder, runFolder }, archive, images) {
+  loadCommand({ dataFolder, runFolder }, archive, image) {
     const storage = `containers-storage:[overlay@${join(dataFolder, 'root')}+${join(runFolder, 'state')}]`
-    return images.map((image) => ['skopeo', 'copy', `docker-archive:${archive}:${image}`, `${storage}${image}`])
+    return ['skopeo', 'copy', `docker-archive:${archive}`, `${storage}${image}`]
   },
 }
 
@@ -49,8 +49,6 @@ container_exits_dir = ${tomlString(runFolder, 'exits')}
 container_attach_socket_dir = ${tomlString(runFolder, 'attach')}
 namespaces_dir = ${tomlString(runFolder)}
 hooks_dir = []
-# The network plugin portmap does this.
-disable_hostport_mapping = true
 
 [crio.runtime.runtimes.runc]
 runtime_root = ${tomlString(runFolder, 'runc')}

@@ -16,47 +16,51 @@ const SHOP_IMAGES = [...SHOP_RELEASES, PRODUCTION_RELEASE].map(({ version }) => 
 const IMAGES = [PAUSE_IMAGE, DEMO_IMAGE, ...SHOP_IMAGES]
 const LOAD_TIMEOUT_MS = 600_000
 
-/** The client's types lack its method for `docker save` with several images. */
-type SavingClient = Dockerode & { getImages(options: { names: string[] }): Promise<NodeJS.ReadableStream> }
-
 export interface NodeImages {
   readonly files: RuntimeFiles
   readonly runtime: ImageService
 }
 
-/** A runtime keeps its images between starts. So this loads them only if one is missing, or if the engine has a newer one. */
+/**
+ * A runtime keeps its images between starts. So an image is loaded only if it is missing, or if the engine has a newer
+ * one. Each has an archive of its own, because skopeo cannot read the layers that several images in one archive share.
+ */
 export async function loadImages(
   docker: Dockerode,
   recipe: RuntimeRecipe,
   nodes: readonly NodeImages[],
 ): Promise<void> {
-  const ids = await Promise.all(IMAGES.map(async (image) => (await docker.getImage(image).inspect()).Id))
-  const outdated: RuntimeFiles[] = []
-  for (const { files, runtime } of nodes) {
-    const present = await Promise.all(IMAGES.map((image) => runtime.imageStatus(image)))
-    const loadedIds = readJsonFile<string[]>(recordOf(files))
-    if (!present.every(Boolean) || loadedIds?.join() !== ids.join()) outdated.push(files)
-  }
-  if (!outdated[0]) return
-  const archive = join(outdated[0].dataFolder, 'images.tar')
-  try {
-    await pipeline(await (docker as SavingClient).getImages({ names: IMAGES }), createWriteStream(archive))
-    await Promise.all(outdated.map((files) => loadArchive(recipe, files, archive)))
-    for (const files of outdated) writeJsonFile(recordOf(files), ids)
-  } finally {
-    await rm(archive, { force: true })
+  for (const image of IMAGES) {
+    const { Id: id } = await docker.getImage(image).inspect()
+    const outdated: RuntimeFiles[] = []
+    for (const { files, runtime } of nodes) {
+      if (loadedIds(files)[image] !== id || !(await runtime.imageStatus(image))) outdated.push(files)
+    }
+    if (!outdated[0]) continue
+    const archive = join(outdated[0].dataFolder, 'image.tar')
+    try {
+      await pipeline(await docker.getImage(image).get(), createWriteStream(archive))
+      await Promise.all(outdated.map((files) => loadArchive(recipe, files, archive, image)))
+      for (const files of outdated) writeJsonFile(recordOf(files), { ...loadedIds(files), [image]: id })
+    } finally {
+      await rm(archive, { force: true })
+    }
   }
 }
 
-async function loadArchive(recipe: RuntimeRecipe, files: RuntimeFiles, archive: string): Promise<void> {
-  for (const command of recipe.loadCommands(files, archive, IMAGES)) {
-    const { ok, stderr } = await runProgram('nsenter', inNamespaces(files, command), {}, LOAD_TIMEOUT_MS)
-    if (ok) continue
-    throw new Error(
-      `${command[0]} could not load the kit's images into ${files.dataFolder}: ${stderr.trim()}\n` +
-        'That folder needs free space, and a file system that overlayfs can write to, such as ext4.',
-    )
-  }
+async function loadArchive(recipe: RuntimeRecipe, files: RuntimeFiles, archive: string, image: string): Promise<void> {
+  const command = recipe.loadCommand(files, archive, image)
+  const { ok, stderr } = await runProgram('nsenter', inNamespaces(files, command), {}, LOAD_TIMEOUT_MS)
+  if (ok) return
+  throw new Error(
+    `${command[0]} could not load ${image} into ${files.dataFolder}: ${stderr.trim()}\n` +
+      'That folder needs free space, and a file system that overlayfs can write to, such as ext4.',
+  )
+}
+
+/** The id that each image had at the engine when it was loaded. */
+function loadedIds(files: RuntimeFiles): Readonly<Record<string, string>> {
+  return readJsonFile(recordOf(files)) ?? {}
 }
 
 function recordOf({ dataFolder }: RuntimeFiles): string {

@@ -44,6 +44,7 @@ export function writePodNetwork(
   }
   const plugins = [
     { type: 'ptp', mtu, ipam },
+    // For the host ports of containerd. CRI-O writes such rules itself.
     { type: 'portmap', capabilities: { portMappings: true } },
   ]
   const configFolder = join(dataFolder, 'networks')

@@ -11,8 +11,8 @@ export interface RuntimeRecipe {
   readonly fixedFolders: readonly string[]
   /** Writes the configuration, and returns the command that runs the runtime with it. */
   configure(files: RuntimeFiles, network: PodNetwork): string[]
-  /** The commands that copy these images from an archive of `docker save`. */
-  loadCommands(files: RuntimeFiles, archive: string, images: readonly string[]): string[][]
+  /** The command that loads this image from an archive of `docker save`. */
+  loadCommand(files: RuntimeFiles, archive: string, image: string): string[]
 }
 
 export interface PodNetwork {
