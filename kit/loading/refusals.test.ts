@@ -28,6 +28,7 @@ it.each([
   ['api-server', new StatusError(422, 'Invalid', 'metadata.uid: Invalid value: field is immutable')],
   ['api-server', new StatusError(403, 'Forbidden', 'User "replicaset-controller" cannot delete resource "nodes"')],
   ['kernel', new Error('wrapped', { cause: ofNode('2: Chain does not exist\nError occurred at line: 7') })],
+  ['kernel', new Error('ipvsadm --restore in bm-default-node-1 failed: Service already exists')],
 ])('counts what may be a race only if it lasts: %s, %s', (refuser, cause) => {
   expect(answersAt([0, 1, 3], cause)).toEqual([undefined, undefined, refuser])
   expect(answersAt([0, 0.1, 0.2, 0.4, 60, 120, 180], cause).filter(Boolean)).toEqual([])

@@ -30,7 +30,9 @@ const WITHOUT_PERMISSION = /cannot (create|update|patch|delete) resource/
 const SERVICE_LEFT_OUT = /^this node refuses the rules of /
 /** The answer of a real kernel names the line. Without one, the node could not be reached. */
 const REAL_KERNEL = /^(ip6?tables-restore|nft) .* exited with \d+: .*(\bline:? \d+|:\d+:[\d-]+: Error)/s
-const SIMULATED_KERNEL = /[\\/]06-kube-proxy[\\/]given[\\/](iptables-|memory-iptables|rule-words|small[\\/]simulated-)/
+const REAL_IPVS = /^ipvsadm --restore in \S+ failed: \S/
+const SIMULATED_KERNEL =
+  /[\\/]06-kube-proxy[\\/]given[\\/](iptables-|ipvs[\\/]virtual-server|memory-iptables|rule-words|small[\\/]simulated-)/
 
 /** Returns a function that gets each logged failure, and says who has refused, if the failure counts. */
 export function createRefusalFilter(nowMs: () => number): (message: string, cause: unknown) => Refuser | undefined {
@@ -65,5 +67,5 @@ function isOfKernel(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const thrownAt = /^ +at .*/m.exec(error.stack ?? '')?.[0] ?? ''
   const isSimulated = error.name === 'Error' && SIMULATED_KERNEL.test(thrownAt)
-  return isSimulated || REAL_KERNEL.test(error.message) || isOfKernel(error.cause)
+  return isSimulated || REAL_KERNEL.test(error.message) || REAL_IPVS.test(error.message) || isOfKernel(error.cause)
 }

@@ -18,6 +18,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith, type Tool } from '#testing/tools.ts'
+import { missingForIpvs } from '#tests/testing/ipvs-needs.ts'
 import { type CommandRun, createKitFolder } from '#tests/testing/kit-folder.ts'
 import { despiteElections } from '#tests/testing/test-cluster.ts'
 
@@ -68,7 +69,9 @@ export function testGuideCommands(
     afterAll(() => terminal.close())
 
     const chosen = sample(places, { of: 'sections', only: sampledSections })
-    it.each(chosen)('%s', { timeout: TEST_LIMIT_MS }, async (place) => {
+    it.for(chosen)('%s', { timeout: TEST_LIMIT_MS }, async (place, { skip }) => {
+      const lacks = clusterAt(place).includes('--proxy-mode ipvs') ? missingForIpvs : []
+      skip(lacks.length > 0, `it needs ${lacks.join(' and ')}`)
       const expected: Expected = Object.entries(outputs[place] ?? {}).flatMap(([start, shows]) =>
         [shows].flat().map((each): Expected[number] => [start, each]),
       )

@@ -145,5 +145,9 @@ export const PROMISED_OUTPUTS = {
     '6.10 Predict': { 'npx tsx': /\{ ingress: \[\](, egress: undefined)? \}/ },
     '6.11 Check your work': { 'kubectl exec client -- wget -T': /refused/i },
     '6.12 Check your work': { 'docker exec': /service-/ },
+    '6.13 Check your work': {
+      'kubectl exec client': /^( +10 hello-\S+\n){3}$/,
+      'docker exec': [/:80 rr\n(.*:8080 +Masq +1 +0 +10 *\n){3}/, /:8080 +Masq +0 /],
+    },
   },
 } satisfies Record<number, Outputs>

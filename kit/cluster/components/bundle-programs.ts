@@ -70,6 +70,9 @@ function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud }: CodeOp
   if (runtime !== 'docker') files.push('labs/05-kubelet/src/docker-runtime.ts')
   if (runtime === 'fake') files.push('labs/06-kube-proxy/src/stale-flows.ts')
   if (runtime === 'fake' || proxyMode !== 'nftables') files.push('labs/06-kube-proxy/src/nftables.ts')
+  const idle =
+    proxyMode === 'ipvs' ? ['affinity.ts', 'cluster-ip.ts:balancingRules', 'cluster-ip.ts:endpointRules'] : ['ipvs.ts']
+  files.push(...idle.map((name) => `labs/06-kube-proxy/src/${name}`))
   return files
 }
 

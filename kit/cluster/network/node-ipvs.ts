@@ -2,9 +2,12 @@
 import { existsSync } from 'node:fs'
 import { release } from 'node:os'
 import type Dockerode from 'dockerode'
+import type { Protocol } from '#kit/contracts/proxy.ts'
+import type { IpvsApplier, RealServer, VirtualServer } from '#proxy/given/ipvs/virtual-server.ts'
 import { demandProgram, runProgram } from '../images/host-program.ts'
 import { NODE_IMAGE } from '../images/recipes.ts'
 import { runInContainer } from '../images/run-in-container.ts'
+import { execInContainer } from './container-exec.ts'
 import { CLUSTER_LABEL } from './network.ts'
 
 export const IPVS_SYSCTLS = {
@@ -19,6 +22,38 @@ export const IPVS_SYSCTLS = {
 const WAYS_OUT =
   'Start without this option, to use iptables. Or add --runtime fake: kube-proxy then keeps the table in memory, and ' +
   'logs its commands.'
+
+export function createNodeIpvs(docker: Dockerode, container: string): IpvsApplier {
+  async function ipvsadm(option: string, input?: string): Promise<string> {
+    const { exitCode, stdout, stderr } = await execInContainer(docker, container, ['ipvsadm', option], input)
+    // The exit code of --restore is only that of its last command.
+    if (exitCode === 0 && stderr === '') return stdout
+    throw new Error(`ipvsadm ${option} in ${container} failed: ${(stderr || stdout).trim()}`)
+  }
+  return {
+    list: async () => parseIpvsTable(await ipvsadm('-Ln')),
+    async restore(text) {
+      await ipvsadm('--restore', `${text.trim()}\n`)
+    },
+  }
+}
+
+/** Reads the lines `TCP  10.96.5.1:80 rr persistent 600` and `  -> 10.244.1.5:8080  Masq  1  2  0` of `ipvsadm -Ln`. */
+export function parseIpvsTable(text: string): VirtualServer[] {
+  const servers: (VirtualServer & { realServers: RealServer[] })[] = []
+  for (const line of text.split('\n')) {
+    const [first = '', address = '', , weight, active, inactive] = line.trim().split(/\s+/)
+    if (['TCP', 'UDP', 'SCTP'].includes(first)) {
+      const affinitySeconds = Number(/ persistent (\d+)/.exec(line)?.[1] ?? 0)
+      servers.push({ protocol: first as Protocol, address, affinitySeconds, realServers: [] })
+    } else if (first === '->') {
+      // A connection that one side has closed is inactive, but the other side may still be sending.
+      const connections = Number(active) + Number(inactive)
+      servers.at(-1)?.realServers.push({ address, weight: Number(weight), connections })
+    }
+  }
+  return servers
+}
 
 /** Whether the kernel of this machine has IPVS, or can load it. */
 export async function hasIpvs(): Promise<boolean> {

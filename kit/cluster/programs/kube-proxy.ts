@@ -8,18 +8,21 @@ import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { clientOfFamily } from '#proxy/given/families/client-of-family.ts'
 import { inIp6Table, inIp6tables, toIp6tables } from '#proxy/given/families/ipv6-spelling.ts'
+import { MemoryIpvs } from '#proxy/given/ipvs/memory-ipvs.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
-import { startKubeProxy } from '#proxy/given/proxier.ts'
+import { type KubeProxyOptions, startKubeProxy } from '#proxy/given/proxier.ts'
 import { createNodeConntrack } from '../network/node-conntrack.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
+import { createNodeIpvs } from '../network/node-ipvs.ts'
 import { createNodeNftables } from '../network/node-nftables.ts'
-import { PROXY_MODES } from '../network/proxy-mode.ts'
+import { IPVS_IS_IPV4_ONLY, PROXY_MODES } from '../network/proxy-mode.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { parseFlags, REQUIRED, runAsProgram } from './program.ts'
 
 export async function start(argv: readonly string[]): Promise<RunningComponent> {
   const flags = readFlags(argv)
   const log = createLog(`kube-proxy ${flags.hostnameOverride}`)
+  const ipvs = flags.proxyMode === 'ipvs' ? ipvsOf(flags, log) : undefined
   const client = createApiClient(connectionOf(flags.kubeconfig), 'kube-proxy')
   const ranges = flags.clusterCidr.split(',')
   const proxies = await Promise.all(
@@ -31,6 +34,7 @@ export async function start(argv: readonly string[]): Promise<RunningComponent> 
         nodeName: flags.hostnameOverride,
         config: { clusterCidr, ...(nodeIp !== undefined && { nodeIp }) },
         ...networkStack(flags, family, log),
+        ipvs,
         // One of them answers for the node.
         healthAddress: i === 0 ? flags.healthzBindAddress : undefined,
         log,
@@ -78,6 +82,16 @@ function networkStack({ nodeContainer, proxyMode }: Flags, family: IpFamily, log
     nftables: isNftables ? createNodeNftables(docker, nodeContainer) : undefined,
     flows: createNodeConntrack(docker, nodeContainer),
   }
+}
+
+function ipvsOf({ clusterCidr, nodeIp, nodeContainer }: Flags, log: Log): KubeProxyOptions['ipvs'] {
+  if (clusterCidr.split(',').some((range) => familyOf(range) === 'IPv6')) throw new Error(IPVS_IS_IPV4_ONLY)
+  if (!nodeIp)
+    throw new Error('--proxy-mode ipvs needs --node-ip, because node ports are virtual servers at that address.')
+  const applier = nodeContainer
+    ? createNodeIpvs(createDockerClient(), nodeContainer)
+    : new MemoryIpvs((text) => log.info(`commands of ipvsadm, not run because there is no --node-container:\n${text}`))
+  return { applier, nodeIp }
 }
 
 /** For a cluster without real network stacks: shows what would have been applied. */

@@ -29,6 +29,7 @@ describe('--small', () => {
     '--etcd-members=1',
     '--ip-family=dual',
     '--proxy-mode=nftables',
+    '--proxy-mode=ipvs',
     '--scheduler-config=x',
   ])('refuses %s', (flag) => expect(() => readUpFlags(['--small', flag])).toThrow('cannot be used with --small'))
 

@@ -25,6 +25,9 @@ import { FlowCleaner } from './flow-cleaner.ts'
 import { Fragments } from './fragments.ts'
 import { ProxyHealth } from './health/answers.ts'
 import { HealthServers } from './health/health-servers.ts'
+import { KernelIpvs } from './ipvs/kernel-ipvs.ts'
+import { balanceWithIpvs, ipvsNodeRules } from './ipvs/rules.ts'
+import type { IpvsApplier } from './ipvs/virtual-server.ts'
 import { KernelRules, RulesRefused } from './kernel-rules.ts'
 import { KernelTable } from './nftables/kernel-table.ts'
 import { type NodeTable, nodeTable } from './nftables/table.ts'
@@ -43,6 +46,8 @@ export interface KubeProxyOptions {
   readonly applier: RuleApplier
   /** Takes the rules of Services in nftables mode. The rules of NetworkPolicies stay in iptables. */
   readonly nftables?: NftApplier | undefined
+  /** Chooses the endpoints in IPVS mode, with node ports at `nodeIp`. All other rules stay in iptables. */
+  readonly ipvs?: { readonly applier: IpvsApplier; readonly nodeIp: string } | undefined
   /** Without it, UDP flows to endpoints that are gone stay. */
   readonly flows?: FlowTable | undefined
   /** An address of this machine that the node reaches, for answers to health checks. Without it, nothing answers them. */
@@ -96,18 +101,20 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
   const kernel = new KernelRules(applier, clock, log)
   const table = options.nftables && new KernelTable(options.nftables, config, clock, log)
   const recorder = createEventRecorder({ client, clock, log, component: 'kube-proxy', host: nodeName })
+  const warn = (port: ServicePortName, reason: string, message: string) => {
+    const service = services.get(serviceKey(port))
+    if (!service) return
+    recorder.record(eventSubjectOf({ apiVersion: 'v1', kind: 'Service', ...service }), 'Warning', reason, message)
+  }
   const refused = new RefusedServices(applier, clock, ({ name, port, protocol }, reason) => {
     log.warn(`this node refuses the rules of ${name}, which are left out: ${reason}`)
-    const service = services.get(serviceKey(name))
-    const message = `Node ${nodeName} does not forward port ${port}/${protocol}: it refuses the rules. ${reason}`
-    if (service)
-      recorder.record(
-        eventSubjectOf({ apiVersion: 'v1', kind: 'Service', ...service }),
-        'Warning',
-        'RulesRefused',
-        message,
-      )
+    warn(
+      name,
+      'RulesRefused',
+      `Node ${nodeName} does not forward port ${port}/${protocol}: it refuses the rules. ${reason}`,
+    )
   })
+  const ipvs = options.ipvs && new KernelIpvs({ ...options.ipvs, log, warn, syncAgain: () => runner.again() })
   const stopListening = applier.onReset(() => {
     log.warn('the network stack is new: writing all rules again')
     kernel.forget()
@@ -135,24 +142,34 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
     const ofNameServer = states.all.get(NAME_SERVER)?.endpoints ?? {}
     const checked = states.select(({ healthCheckNodePort }) => healthCheckNodePort > 0)
     const others = mergeRules(await policies.rules(ofNameServer), (await healthServers?.update(...checked)) ?? {})
-    rules.set(FIRST, rulesOfNode(others))
+    rules.set(FIRST, rulesOfNode(ipvs ? mergeRules(ipvsNodeRules(), others) : others))
     rules.set(LAST, nodePortsRule())
     if (table) {
       for (const [key, state] of changed) tables.set(key, state && tableOf(state))
       await kernel.apply(rules)
       await table.apply(tables)
-    } else await applyIptables(changed)
+    } else if (ipvs) {
+      // The change of one Service can give an address to another, so all of them count as changed.
+      const all = ipvs.withOwnAddresses(states.all)
+      // The rules that restrict a Service are in the kernel before IPVS serves it.
+      await applyIptables(new Map([...changed, ...all]), all)
+      const served = refused.leaveOut([...all.values()].flatMap(rulesOf))
+      await ipvs.apply(all, new Set(served.map(({ service }) => service.name)))
+    } else await applyIptables(changed, states.all)
     health.updated()
     await cleaner?.clean(...states.select(({ protocol }) => protocol === 'UDP'))
   }
   const tableOf = ({ ports, endpoints, near }: ServiceState) => nodeTable(ports, endpoints, config, near)
   const rulesOf = ({ ports, endpoints, near }: ServiceState) =>
-    rulesPerService(ports, endpoints, config, reportOnce, near)
+    rulesPerService(ports, endpoints, config, reportOnce, near, ipvs && balanceWithIpvs)
   let someLeftOut = false
-  async function applyIptables(changed: ReadonlyMap<string, ServiceState | undefined>) {
+  async function applyIptables(
+    changed: ReadonlyMap<string, ServiceState | undefined>,
+    all: ReadonlyMap<string, ServiceState>,
+  ) {
     const update = () => {
       // A Service that was refused may be tried again although it has not changed.
-      const mayDiffer = someLeftOut || !refused.isEmpty ? new Map([...changed, ...states.all]) : changed
+      const mayDiffer = someLeftOut || !refused.isEmpty ? new Map([...changed, ...all]) : changed
       someLeftOut = !refused.isEmpty
       for (const [key, state] of mayDiffer)
         rules.set(key, state && mergeRules(...refused.leaveOut(rulesOf(state)).map((one) => one.rules)))
@@ -161,8 +178,8 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
     try {
       await kernel.apply(rules)
     } catch (error) {
-      const all = [...states.all.values()].flatMap(rulesOf)
-      const foundSome = error instanceof RulesRefused && (await refused.find(refused.leaveOut(all)))
+      const suspects = [...all.values()].flatMap(rulesOf)
+      const foundSome = error instanceof RulesRefused && (await refused.find(refused.leaveOut(suspects)))
       if (!foundSome) throw error
       update()
       await kernel.apply(rules)

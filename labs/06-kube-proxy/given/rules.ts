@@ -42,6 +42,9 @@ export interface ServiceRules {
   readonly rules: Fragment
 }
 
+/** Makes the chains `KUBE-SVC-…` and `KUBE-SVL-…` of a Service port, which lead a connection to one of the endpoints. */
+export type Balancer = (service: ServicePortInfo, chosen: ChosenEndpoints, config: ProxyConfig) => Fragment
+
 /** All rules of a node. Throws if those of a Service cannot be built. */
 export function buildRules(
   services: readonly ServicePortInfo[],
@@ -65,11 +68,12 @@ export function rulesPerService(
   config: ProxyConfig,
   failed: (service: ServicePortInfo, error: unknown) => void,
   near: NearEndpoints = new Map(),
+  balance: Balancer = balanceWithIptables,
 ): ServiceRules[] {
   const inOrder = [...services].sort((a, b) => (a.name < b.name ? -1 : 1))
   return inOrder.flatMap((service) => {
     try {
-      const rules = serviceRules(service, endpoints[service.name] ?? [], config, near.get(service.name))
+      const rules = serviceRules(service, endpoints[service.name] ?? [], config, near.get(service.name), balance)
       return [{ service, rules }]
     } catch (error) {
       failed(service, error)
@@ -92,9 +96,10 @@ export function serviceRules(
   endpoints: readonly EndpointInfo[],
   config: ProxyConfig,
   near?: ReadonlySet<string>,
+  balance: Balancer = balanceWithIptables,
 ): Rules {
   const chosen = chosenEndpoints(service, endpoints, near)
-  const answered = chosen.anywhere ? answeredRules(service, chosen, config) : rejectRules(service)
+  const answered = chosen.anywhere ? answeredRules(service, chosen, config, balance) : rejectRules(service)
   return withoutExtraSpaces(mergeRules(answered, healthCheckRules(service)))
 }
 
@@ -121,16 +126,19 @@ function onlyNear(chosen: ChosenEndpoints, near: ReadonlySet<string> | undefined
   return { ...chosen, cluster, reachable }
 }
 
-function answeredRules(service: ServicePortInfo, chosen: ChosenEndpoints, config: ProxyConfig): Rules {
+function answeredRules(
+  service: ServicePortInfo,
+  chosen: ChosenEndpoints,
+  config: ProxyConfig,
+  balance: Balancer,
+): Rules {
   const internal = service.internalPolicyLocal ? chosen.local : chosen.cluster
   const internalChain = serviceChain(service.internalPolicyLocal ? 'SVL' : 'SVC', service)
   const lacksLocal = usesLocalEndpoints(service) && chosen.local.length === 0
   return mergeRules(
     internal.length > 0 ? clusterIPRules(service, internalChain, config) : {},
     isExternallyReachable(service) && chosen.reachable.length > 0 ? externalRules(service, chosen, config) : {},
-    choosingRules(service, 'SVC', chosen.cluster),
-    choosingRules(service, 'SVL', chosen.local),
-    ...chosen.reachable.map((endpoint) => endpointRules(service, endpoint, affinityMatch(service, endpoint))),
+    balance(service, chosen, config),
     lacksLocal ? dropRules(service) : {},
   )
 }
@@ -142,6 +150,14 @@ function externalRules(service: ServicePortInfo, chosen: ChosenEndpoints, config
       ? localPolicyRules(service, config, chosen.local.length > 0)
       : clusterPolicyRules(service),
     isFirewalled(service) ? firewallRules(service, config) : {},
+  )
+}
+
+function balanceWithIptables(service: ServicePortInfo, chosen: ChosenEndpoints): Rules {
+  return mergeRules(
+    choosingRules(service, 'SVC', chosen.cluster),
+    choosingRules(service, 'SVL', chosen.local),
+    ...chosen.reachable.map((endpoint) => endpointRules(service, endpoint, affinityMatch(service, endpoint))),
   )
 }
 

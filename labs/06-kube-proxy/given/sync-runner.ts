@@ -10,6 +10,7 @@ import type { Log } from '#kit/contracts/log.ts'
 
 /** Changes are collected for so long: a rolling update is many small changes. */
 const COLLECT_MS = 50
+const AGAIN_MS = 3_000
 export const FULL_SYNC_MS = 30_000
 /** After a failure the pause doubles from the first to the last. A node that is down stays down for a while. */
 const RETRY_FIRST_MS = 1_000
@@ -39,6 +40,11 @@ export class SyncRunner {
 
   changed(): void {
     this.#runWithin(COLLECT_MS)
+  }
+
+  /** For a sync that must look at the kernel again, although nothing changes in the cluster. */
+  again(): void {
+    this.#runWithin(AGAIN_MS)
   }
 
   /** Resolves when the sync under way has ended. */

@@ -25,6 +25,13 @@ export interface RealServer {
   readonly connections?: number
 }
 
+/** Reads and writes the IPVS table of one network stack. */
+export interface IpvsApplier {
+  list(): Promise<readonly VirtualServer[]>
+  /** Runs the commands of one `ipvsadm --restore`. Throws if one is refused. Others may have had their effect. */
+  restore(text: string): Promise<void>
+}
+
 const SERVICES: Readonly<Record<string, Protocol>> = { '-t': 'TCP', '-u': 'UDP', '--sctp-service': 'SCTP' }
 
 /** Returns the new virtual servers, or throws where `ipvsadm --restore` would refuse. */
