@@ -1,6 +1,7 @@
 /**
  * `npm run doctor [-- --json]`: checks whether this machine has everything that the labs and the cluster need, and says what to do
- * if something is missing. Its first line shows the kit's version.
+ * if something is missing. Its first line shows the kit's version. If a program among the kit's packages is damaged, it
+ * installs the packages again.
  *
  * Exit code: 0 if `npm start` can start a cluster here, 1 if not.
  */

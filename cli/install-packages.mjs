@@ -12,7 +12,7 @@ import { basename, dirname, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
 import { createDraft, removeDrafts, withLock } from './install-drafts.mjs'
-import { isNeededHere, runsHere } from './native-packages.mjs'
+import { hasDamagedProgram, isNeededHere, runsHere } from './native-packages.mjs'
 
 /**
  * @typedef {{ name?: string, version?: string, integrity?: string, resolved?: string, optional?: boolean,
@@ -30,7 +30,11 @@ const MAX_CAUSE_LINES = 6
 const ANY_REGISTRY = 'registry.invalid'
 
 /** @param {string} root the folder with package.json */
-export function installPackages(root, { needsTools = false } = {}) {
+export function installPackages(root, { needsTools = false, triesPrograms = false } = {}) {
+  if (triesPrograms && installedPackages(root) && hasDamagedProgram(root)) {
+    console.error('A program in node_modules does not run, so the packages are installed again.')
+    rmSync(join(root, RECORD))
+  }
   const { installed, wanted, isComplete, hasTools, lacksOnlyTools } = readState(root, needsTools)
   if (isComplete) return
   if (lacksOnlyTools) console.error('Installing the development tools (once) …')

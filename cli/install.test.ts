@@ -48,6 +48,8 @@ process.exit(1)`,
 }
 const ELSEWHERE = { 'node_modules/binding': { version: '1.0.0', optional: true, os: ['sunos'], cpu: ['s390x'] } }
 
+type Options = { needsTools?: boolean; triesPrograms?: boolean }
+
 let root: string
 beforeEach(() => {
   root = writeFiles(mkdtempSync(join(tmpdir(), 'install-')), {
@@ -65,7 +67,7 @@ const have = (packages: object) =>
     'node_modules/earlier': '',
   })
 
-function command(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv, options: { needsTools: boolean }) {
+function command(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv, options: Options) {
   writeFiles(root, { 'npm.js': NPM[npm] })
   const code = `import { installPackages } from '${new URL('./install-packages.mjs', import.meta.url)}'
 installPackages(process.cwd(), ${JSON.stringify(options)})`
@@ -73,7 +75,7 @@ installPackages(process.cwd(), ${JSON.stringify(options)})`
   return { args: ['--input-type=module', '-e', code], how: { cwd: root, env } }
 }
 
-function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options = { needsTools: false }) {
+function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options: Options = {}) {
   const { args, how } = command(npm, environment, options)
   const { status, stderr } = spawnSync(process.execPath, args, { ...how, encoding: 'utf8' })
   return { status, stderr, hasEarlier: existsSync(join(root, 'node_modules/earlier')) }
@@ -121,6 +123,17 @@ it('a native package whose download has broken off is named, and installed by th
   expect(install('online')).toMatchObject({ status: 0 })
   expect(has('node_modules/binding')).toBe(true)
   expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
+})
+
+it('doctor installs the packages again if a program among them does not run', () => {
+  const doctor = (code: string) => {
+    have(WANTED)
+    writeFiles(root, { 'node_modules/rolldown/index.js': code })
+    return install('online', {}, { triesPrograms: true })
+  }
+  expect(doctor('')).toEqual({ status: 0, stderr: '', hasEarlier: true })
+  const stderr = expect.stringContaining('does not run')
+  expect(doctor("process.kill(process.pid, 'SIGKILL')")).toEqual({ status: 0, stderr, hasEarlier: false })
 })
 
 it('the packages of another platform are replaced once, and the lock file stays as it is', () => {

@@ -2,9 +2,18 @@
  * The packages with a program for one kind of machine, such as `@esbuild/linux-x64`. npm calls them optional, so it drops
  * one whose download breaks off, and still reports success. But nothing works without those that fit this machine.
  */
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 
 /** @typedef {{ os?: string[], cpu?: string[], libc?: string[] }} Platforms */
+
+/** For each package that the labs cannot do without, a statement that runs its program. */
+const PROBES = {
+  esbuild: "(await import('esbuild')).transformSync('')",
+  'oxc-parser': "await import('oxc-parser')",
+  rolldown: "await import('rolldown')",
+}
 
 /** @param {Platforms} platforms */
 export function runsHere({ os, cpu }) {
@@ -16,6 +25,17 @@ export function isNeededHere(platforms) {
   const { os, cpu, libc } = platforms
   if (!os || !cpu || !runsHere(platforms)) return false
   return libc === undefined || libc.includes(libcOfMachine())
+}
+
+/**
+ * A truncated program kills the process that loads it, so another process tries them. That is too slow for every command.
+ * @param {string} root
+ */
+export function hasDamagedProgram(root) {
+  const probes = Object.entries(PROBES).filter(([name]) => existsSync(join(root, 'node_modules', name)))
+  const code = probes.map(([, statement]) => statement).join(';')
+  const { status, error } = spawnSync(process.execPath, ['--input-type=module', '-e', code], { cwd: root })
+  return !error && status !== 0
 }
 
 /** The script `ldd` belongs to the C library, and names it. An unknown library is the empty string. */

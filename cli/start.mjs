@@ -123,7 +123,8 @@ if (command === 'test') checkTestFlags()
 if (kind === 'vitest') checkFolder()
 if (kind === 'bare') await runBare()
 else {
-  if (!isPackage) installPackages(root, { needsTools: FOR_MAINTAINERS.includes(command) })
+  const needsTools = FOR_MAINTAINERS.includes(command)
+  if (!isPackage) installPackages(root, { needsTools, triesPrograms: command === 'doctor' })
   // Only now: it makes its folder, and an empty node_modules would look like an earlier installation.
   if (!isPackage) Reflect.get(modules, 'enableCompileCache')?.(compiledCode)
   useDockerContext()
