@@ -40,3 +40,11 @@ it('a second Ctrl-C leaves at once, and names the command that cleans up', async
   expect(process.exit).toHaveBeenCalledWith(1)
   expect(console.error).toHaveBeenCalledWith(expect.stringContaining('"npm run cluster -- down --name demo"'))
 })
+
+it.each<[NodeJS.Signals, boolean]>([
+  ['SIGINT', true],
+  ['SIGTERM', false],
+])('promises to keep the data only after Ctrl-C, because "down" may delete it: %s', async (signal, isPromised) => {
+  await send([signal])
+  expect(vi.mocked(console.error).mock.calls.join().includes('data is kept')).toBe(isPromised)
+})

@@ -17,6 +17,7 @@ export interface Interruption {
   request(signal: NodeJS.Signals): void
 }
 
+const STOPPING = 'Stopping the cluster …'
 const DATA_IS_KEPT = 'Stopping the cluster. Its data is kept for the next start …'
 
 export function stopOnSignal(
@@ -31,12 +32,13 @@ export function stopOnSignal(
   const exitCode = new Promise<number>((resolve) => {
     resolveExitCode = resolve
   })
-  const request = async (signal: NodeJS.Signals, message = farewell): Promise<void> => {
+  const request = async (signal: NodeJS.Signals): Promise<void> => {
     if (signal === 'SIGINT' && wasCtrlC) leaveAtOnce(name)
     wasCtrlC ||= signal === 'SIGINT'
     if (requested) return
     requested = true
-    console.error(`\n${message}`)
+    // After any other cause than Ctrl-C, the data may be gone: the cluster has broken, or `down` deletes it.
+    console.error(`\n${wasCtrlC ? farewell : STOPPING}`)
     try {
       await cluster.stop()
       console.error('Stopped: no container, network or process is left.')
@@ -52,8 +54,7 @@ export function stopOnSignal(
   void cluster.broken.then((reason) => {
     console.error(`\n${reason}`)
     usualExitCode = 1
-    // The data may be gone.
-    return request('SIGTERM', 'Stopping the cluster …')
+    return request('SIGTERM')
   })
   return { requested: () => requested, exitCode, request: (signal) => void request(signal) }
 }
