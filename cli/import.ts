@@ -31,6 +31,8 @@ import { run as migrate } from '#pages/saved-work/migrate-work.ts'
 import { NOT_OURS, readFiles } from '#pages/saved-work/read-files.ts'
 import { SHOP_MANIFEST } from '../kit/examples/shop/releases.ts'
 
+const MAX_LISTED_FILES = 10
+
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { replace: { type: 'boolean' } } })
   if (positionals.length !== 1) throw new UsageError('Name one download: npm run import my-labs.zip')
@@ -67,7 +69,7 @@ export async function main(args: string[]): Promise<number> {
     ...(changed.length === 0 ? ['No file has changed.'] : changed.map(([path]) => `Took ${path}`)),
     ...notes,
     ...(record ? ['Your progress in the lessons is merged.'] : []),
-    ...skipped.map((each) => `Not taken: ${each}`),
+    ...describeSkipped(skipped),
   ]
   if (replaced.length > 0) {
     lines.push(`\nYour own versions are kept in ${copies}/`, `To get them back: npm run import -- --replace ${copies}`)
@@ -77,6 +79,19 @@ export async function main(args: string[]): Promise<number> {
   for (const line of lines) console.log(line.split('\n').map(printable).join('\n'))
   const hasFoundWork = Object.keys(texts).length > 0 || record !== undefined
   return hasFoundWork && skipped.every((each) => each.includes(NOT_OURS)) ? 0 : 1
+}
+
+/** A zip of the whole folder `labs` has hundreds of tests and given files, which are only counted. */
+function describeSkipped(skipped: readonly string[]): string[] {
+  const foreign = skipped.filter((each) => each.includes(NOT_OURS))
+  const listed =
+    foreign.length > MAX_LISTED_FILES
+      ? [
+          ...skipped.filter((each) => !foreign.includes(each)),
+          `${foreign.length} files that are not your code in a lab's src`,
+        ]
+      : skipped
+  return listed.map((each) => `Not taken: ${each}`)
 }
 
 /** A ZIP file, a single file, or a folder: `labs` under any name, or the one around it. */

@@ -4,8 +4,9 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { appendFileSync, readFileSync } from 'node:fs'
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { zipSync } from 'fflate'
 import { afterAll, describe, expect, it } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
 import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
@@ -32,6 +33,14 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(partsToWrite(files).sort()).toEqual(partsToWrite(kit.stubs.get(LAB)!.files).sort())
     expect([...files.values()].join()).toContain('function relates')
     expect(files.get('mvcc/versions.ts')).toContain('// mine')
+  })
+
+  it('only counts the many files of a zip that lie outside src', async () => {
+    const given = Array.from({ length: 30 }, (_, at) => [`labs/${LAB}/given/${at}.ts`, Buffer.from('// given')])
+    const own = { [`${SRC}/helper.ts`]: Buffer.from('// mine'), [`${SRC}/binary.ts`]: Buffer.from('\0') }
+    writeFileSync(join(root, 'labs.zip'), zipSync({ ...Object.fromEntries(given), ...own }))
+    const { stdout } = await runCommand(['import', join(root, 'labs.zip')], root)
+    expect(stdout.match(/Not taken: \S+/g)).toEqual([`Not taken: ${SRC}/binary.ts`, 'Not taken: 30'])
   })
 
   it('resets one step and its hints, and keeps another step in the same file', async () => {
