@@ -10,6 +10,7 @@ import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { machineCondition } from '#kubelet/given/docker/docker-conditions.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { parseThresholds } from '#kubelet/given/eviction/thresholds.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
@@ -147,7 +148,21 @@ async function criRuntime(flags: Flags, endpoint: string) {
   const runtime = createCriRuntime(client, { clusterName, nodeName, logDirectory, cgroupRoot })
   // A failed operation is retried the next time.
   setInterval(() => void runtime.rotateLogs().catch(() => {}), LOG_ROTATION_MS).unref()
-  return runtime
+  return hasNodeContainer(flags) ? withMachineCondition(runtime, nodeContainerName(clusterName, nodeName)) : runtime
+}
+
+/** So the kubelet falls silent when its node's container stops, as it does with Docker. */
+function withMachineCondition<Runtime extends RuntimeService>(runtime: Runtime, nodeContainer: string): Runtime {
+  const engine = connectDocker()
+  return {
+    ...runtime,
+    status: () =>
+      runtime.status().catch(async (error: unknown) => {
+        const machine = await machineCondition(engine, nodeContainer)
+        if (machine.status) throw error
+        return [machine]
+      }),
+  }
 }
 
 function dockerRuntime(flags: Flags) {

@@ -112,6 +112,10 @@ function checksOf(firstRuntime: RuntimeName): void {
     const container = new Dockerode().getContainer(nodeContainerName(name, 'node-2'))
     await container.stop()
     await soon(async () => expect(await isReady('node-2')).not.toBe('True'))
+    await soon(async () => {
+      const nodes = await field('endpoints/hello', '.subsets[*].addresses[*].nodeName')
+      expect(new Set(nodes.split(' '))).toEqual(new Set(['node-1']))
+    })
     await container.start()
     await soon(async () => expect(await isReady('node-2')).toBe('True'))
     await soon(async () => expect(await ask('on-node', await field('service/hello', '.spec.clusterIP'))).toBeTruthy())

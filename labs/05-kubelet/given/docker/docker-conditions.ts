@@ -15,7 +15,10 @@ export async function runtimeConditions(
 }
 
 /** If the node's container is stopped or paused, the node is off, and its kubelet sends nothing. */
-async function machineCondition(docker: DockerEngine, nodeContainer: string | undefined): Promise<RuntimeCondition> {
+export async function machineCondition(
+  docker: DockerEngine,
+  nodeContainer: string | undefined,
+): Promise<RuntimeCondition> {
   if (!nodeContainer) return well('MachineRunning')
   const machine = await docker.inspectContainer(nodeContainer)
   if (machine?.State.Running && !machine.State.Paused) return well('MachineRunning')

@@ -48,9 +48,7 @@ export function createPlegLoop(options: PlegLoopOptions) {
     ])
     // A stopped kubelet has forgotten its pods, so it would remove their containers as orphans.
     if (stopping.signal.aborted) return conditions
-    const machineIsOn = conditions.every(({ type, status }) => type !== 'MachineRunning' || status)
-    if (machineIsOn !== machineWasOn) options.machineSwitched(machineIsOn)
-    machineWasOn = machineIsOn
+    noteMachine(conditions)
     const withPod = containers.map((container) => ({ podUid: container.labels[criLabels.podUid] ?? '', ...container }))
     const before = records
     records = plegRecords(withPod, sandboxes)
@@ -58,6 +56,12 @@ export function createPlegLoop(options: PlegLoopOptions) {
     const pods = podsToSync(diffRelist(before, records))
     if (pods.length > 0) options.changed(pods)
     return conditions
+  }
+
+  function noteMachine(conditions: readonly RuntimeCondition[]): void {
+    const machineIsOn = conditions.every(({ type, status }) => type !== 'MachineRunning' || status)
+    if (machineIsOn !== machineWasOn) options.machineSwitched(machineIsOn)
+    machineWasOn = machineIsOn
   }
 
   /** Only one relist runs at a time. If another one is requested in the meantime, it starts directly afterwards. */
@@ -70,7 +74,9 @@ export function createPlegLoop(options: PlegLoopOptions) {
     timer?.cancel()
     do {
       again = false
-      const trouble = await relist().then(troubleOf, (error) => {
+      const trouble = await relist().then(troubleOf, async (error) => {
+        // A runtime that runs on the node cannot list anything while the node is off.
+        await runtime.status().then(noteMachine, () => {})
         if (!lastTrouble) logIfBug(log, 'relist', error)
         return `container runtime is down: ${describeError(error)}`
       })
