@@ -14,13 +14,14 @@ import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
 import { tearDown } from '#cluster/operations/teardown.ts'
-import { runningState } from '#cluster/processes/running-state.ts'
+import { demandRightsFor, runningState } from '#cluster/processes/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 
 export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
+  demandRightsFor(directory)
   if (await runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
   const start = `"${startCommand(directory)}"`

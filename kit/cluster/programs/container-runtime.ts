@@ -12,7 +12,7 @@ import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { CRI_RUNTIMES } from '../data/runtime-names.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { createNamespaces, holderOf, spawnInNamespaces } from '../runtimes/node-namespaces.ts'
-import { directConnectionRules, PLUGIN_CACHE, writePodNetwork } from '../runtimes/pod-network.ts'
+import { directConnectionRules, PLUGIN_CACHE, releaseAddresses, writePodNetwork } from '../runtimes/pod-network.ts'
 import { RUNTIME_RECIPES } from '../runtimes/recipes.ts'
 import { runtimeFiles } from '../runtimes/runtime-recipe.ts'
 import { parseFlags, REQUIRED, runAsProgram, type StartProgram } from './program.ts'
@@ -30,6 +30,7 @@ export const start: StartProgram = async (argv) => {
 
   const nodePid = await untilNodeIsOn(docker, files.nodeContainer, log)
   if (!holderOf(files)) {
+    releaseAddresses(files)
     await createNodeIptables(docker, files.nodeContainer).restore(directConnectionRules(flags))
     await createNamespaces(files, nodePid, flags.kubeletDir, [PLUGIN_CACHE, ...recipe.fixedFolders])
   }

@@ -10,7 +10,7 @@ import { PAUSE_IMAGE } from '../images/recipes.ts'
 import { type PodNetwork, type RuntimeFiles, type RuntimeRecipe, tomlString } from './runtime-recipe.ts'
 
 export const criO: RuntimeRecipe = {
-  programs: { crio: 'cri-o', pinns: 'cri-o', conmon: 'conmon', skopeo: 'skopeo' },
+  programs: { conmon: 'conmon', skopeo: 'skopeo' },
   // Caches of the library for images, which CRI-O shares with Podman.
   fixedFolders: ['/var/lib/containers/cache', '/var/cache/containers'],
   configure(files, network) {

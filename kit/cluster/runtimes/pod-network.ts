@@ -5,13 +5,17 @@
  *
  * Source: containernetworking/cni `SPEC.md`; containernetworking/plugins `plugins/main/ptp`, `plugins/meta/portmap`.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { isIPv4 } from 'node:net'
 import { join } from 'node:path'
 import type { PodNetwork, RuntimeFiles } from './runtime-recipe.ts'
 
 const PLUGINS = ['ptp', 'host-local', 'portmap', 'loopback']
 /** Where Debian, Fedora and Kubernetes' own packages put them. */
 const PLUGIN_FOLDERS = ['/usr/lib/cni', '/usr/libexec/cni', '/opt/cni/bin']
+const NETWORK = 'pods'
+/** In this folder, the plugin host-local has a file for each address that it has given to a pod. */
+const ADDRESSES = 'addresses'
 /** Runtimes keep the answers of the plugins here. */
 export const PLUGIN_CACHE = '/var/lib/cni'
 
@@ -37,7 +41,7 @@ export function writePodNetwork(
   if (!pluginFolder) throw new Error(`None of ${PLUGIN_FOLDERS.join(', ')} has the plugins ${PLUGINS.join(', ')}.`)
   const ipam = {
     type: 'host-local',
-    dataDir: join(dataFolder, 'addresses'),
+    dataDir: join(dataFolder, ADDRESSES),
     // The first address of the range becomes a second address of the node, and the gateway of its pods.
     ranges: [[{ subnet: podCidr }]],
     routes: [{ dst: '0.0.0.0/0' }],
@@ -49,8 +53,18 @@ export function writePodNetwork(
   ]
   const configFolder = join(dataFolder, 'networks')
   mkdirSync(configFolder, { recursive: true })
-  writeFileSync(join(configFolder, 'pods.conflist'), JSON.stringify({ cniVersion: '0.4.0', name: 'pods', plugins }))
+  writeFileSync(join(configFolder, 'pods.conflist'), JSON.stringify({ cniVersion: '0.4.0', name: NETWORK, plugins }))
   return { nodeIp, pluginFolder, configFolder }
+}
+
+/**
+ * For a node that has just been switched on, and so has no pods. A runtime that has forgotten a pod would never release
+ * its address. The record of the last address stays, so that new pods get other addresses than the old ones.
+ */
+export function releaseAddresses({ dataFolder }: RuntimeFiles): void {
+  const folder = join(dataFolder, ADDRESSES, NETWORK)
+  const names = existsSync(folder) ? readdirSync(folder) : []
+  for (const name of names) if (isIPv4(name)) rmSync(join(folder, name))
 }
 
 /**

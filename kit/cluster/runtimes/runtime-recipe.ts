@@ -5,7 +5,7 @@ import type { CriRuntimeName } from '../data/runtime-names.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 
 export interface RuntimeRecipe {
-  /** The programs that it needs, each with its Debian package. */
+  /** The programs of Debian that it needs, each with its package. */
   readonly programs: Readonly<Record<string, string>>
   /** It writes to these folders whatever its configuration says. So each node gets empty ones in their place. */
   readonly fixedFolders: readonly string[]

@@ -42,6 +42,5 @@ export function handOver(home, paths, isIncluded = () => true) {
  * @param {string} root the kit's folder
  */
 export function handOverCaches(root) {
-  handOver(root, [join(root, '.lab')], () => false)
-  handOver(root, [join(root, '.lab', 'commands'), join(root, '.lab', 'installation'), join(root, 'node_modules')])
+  handOver(root, [join(root, '.lab'), join(root, 'node_modules')])
 }

@@ -9,6 +9,7 @@ import { type CriRuntime, createCriRuntime } from '#kubelet/given/cri/cri-runtim
 import { nameFlag } from '../../data/cluster-directory.ts'
 import type { PodCheck } from '../../data/last-start.ts'
 import type { CriRuntimeName } from '../../data/runtime-names.ts'
+import { hasProgram } from '../../engine/host-packages.ts'
 import { demandProgram } from '../../images/host-program.ts'
 import type { ClusterLayout } from '../../network/layout.ts'
 import { handOverSettings } from '../../operations/hand-over-cluster.ts'
@@ -33,6 +34,12 @@ export async function demandMachineFor(runtime: CriRuntimeName): Promise<void> {
   if (process.platform !== 'linux') {
     throw new Error(`${flag} needs Linux, because the runtime runs directly on this machine. Start without --runtime.`)
   }
+  if (runtime === 'cri-o' && !((await hasProgram('crio')) && (await hasProgram('pinns')))) {
+    throw new Error(
+      `${flag} needs the programs "crio" and "pinns" of the package cri-o. Debian and Ubuntu lack that package, so ` +
+        'take it from https://cri-o.io, or use --runtime containerd.',
+    )
+  }
   for (const [program, debianPackage] of Object.entries({ ...RUNTIME_RECIPES[runtime].programs, ...COMMON_PROGRAMS }))
     await demandProgram(program, debianPackage, flag)
   if (!findPluginFolder()) {
@@ -40,7 +47,9 @@ export async function demandMachineFor(runtime: CriRuntimeName): Promise<void> {
       `${flag} needs the network plugins of CNI. On Debian or Ubuntu: sudo apt-get install containernetworking-plugins`,
     )
   }
-  if (process.getuid?.() !== 0) throw new Error(`${flag} needs root. Type: ${withSudo(`npm start -- ${flag}`)}`)
+  if (process.getuid?.() !== 0) {
+    throw new Error(`${flag} needs root. Repeat your command with sudo, as in: ${withSudo(`npm start -- ${flag}`)}`)
+  }
 }
 
 export function withOwnRuntimes(boot: Boot, runtime: CriRuntimeName): Place {
