@@ -1,7 +1,7 @@
 /**
  * Counts the packets of the test pod that arrive at a node, with one iptables rule for each destination.
  *
- * The rules are in the chain PREROUTING of the table `mangle`, which nothing else in the kit uses. A packet passes it
+ * The rules are in the chain NODE-TEST-POD of the table `mangle`, which node-init.sh makes for them. A packet passes it
  * before any rule of kube-proxy, and is dropped there, so the rules of a learner neither see nor change it.
  */
 import type Dockerode from 'dockerode'
@@ -18,7 +18,7 @@ export interface PacketCounters {
 export function countPackets(docker: Dockerode, nodeContainer: string, pod: TestPod): PacketCounters {
   /** In the spelling of `iptables-save`. */
   const ruleFor = ({ protocol, ip, port }: Destination) =>
-    `-A PREROUTING -d ${ip}/32 -p ${protocol} -m ${protocol} --sport ${pod.sourcePort} --dport ${port} -j DROP`
+    `-A NODE-TEST-POD -d ${ip}/32 -p ${protocol} -m ${protocol} --sport ${pod.sourcePort} --dport ${port} -j DROP`
 
   async function run(command: readonly string[], input?: string): Promise<string> {
     const { exitCode, stdout, stderr } = await execInContainer(docker, nodeContainer, command, input)
@@ -27,7 +27,7 @@ export function countPackets(docker: Dockerode, nodeContainer: string, pod: Test
   }
 
   async function replaceRules(rules: readonly string[]): Promise<void> {
-    const lines = ['*mangle', '-F PREROUTING', ...rules, 'COMMIT', '']
+    const lines = ['*mangle', '-F NODE-TEST-POD', ...rules, 'COMMIT', '']
     await run(['iptables-restore', '--wait', '--noflush'], lines.join('\n'))
   }
 

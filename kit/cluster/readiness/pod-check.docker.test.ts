@@ -61,7 +61,7 @@ describe('on an engine with one node', skipWithout(process.env.CI ? [] : missing
     const names = async () => (await engine.docker.listContainers({ all: true })).map(({ Names }) => Names[0])
     await expect.poll(names).toEqual([`/${place.nodeContainer}`])
     await expect.poll(() => readdirSync(place.kubeletFolder)).toEqual([])
-    await expect.poll(() => onNode('iptables-save -t mangle')).not.toContain('-A PREROUTING')
+    await expect.poll(() => onNode('iptables-save -t mangle')).not.toContain('-A NODE-TEST-POD')
   })
   afterAll(async () => {
     await engine.stop()

@@ -56,6 +56,8 @@ COMMIT
 COMMIT
 *mangle
 :NODE-CLUSTER-IPS - [0:0]
+:NODE-TEST-POD - [0:0]
+-A PREROUTING -j NODE-TEST-POD
 -A POSTROUTING -j NODE-CLUSTER-IPS
 -A NODE-CLUSTER-IPS -d $SERVICE_CIDR -j DROP
 COMMIT
@@ -64,6 +66,7 @@ RULES
 # address that the pod never asked, so it must answer through this node; and so must the world beyond the cluster. The same holds
 # for a pod that the host has asked at a node port: it has a way of its own to the host. A container that joins the
 # network, with an address in x.y.255.0/24, would answer a pod directly, too.
+# NODE-TEST-POD: the start counts the packets of its test pod there.
 # NODE-HOST-PORTS: the kubelet writes its pods' host ports there.
 # NODE-REDIRECTS: telling a pod to reach its neighbour directly would lead it past kube-proxy's rules. (The sysctl against
 # that cannot be set from outside before the interface is there, nor from inside an unprivileged container.)
