@@ -56,6 +56,7 @@ const LAYERS = {
     ['data', 'images'],
     ['small'],
     ['network'],
+    ['runtimes'],
     ['engine', 'components', 'tunnel'],
     ['certificates', 'processes'],
     ['readiness'],

@@ -7,8 +7,9 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundle } from '#loading/bundle.mjs'
 import { clusterDirectory, createDirectories, writeJsonFile } from '../data/cluster-directory.ts'
-import { recordStart } from '../data/last-start.ts'
+import { lastStartOf, recordStart } from '../data/last-start.ts'
 import { tearDown } from '../operations/teardown.ts'
+import { startCommand } from '../small/small-cluster.ts'
 import { openControlSocket } from './control-socket.ts'
 import { orphanedComponents, runningState } from './running-state.ts'
 
@@ -108,4 +109,24 @@ it.runIf(process.getuid)('a cluster of another user is not taken for one that do
   const { stderr } = spawnSync(process.execPath, [program], { ...user, cwd: base, encoding: 'utf8' })
   chmodSync(directory.root, 0o755)
   expect(stderr).toContain(`EACCES: permission denied, access '${directory.root}'`)
+})
+
+it.runIf(process.platform === 'linux')('leaves a crashed cluster with containerd to root', async () => {
+  const base = mkdtempSync(join(tmpdir(), 'own-runtime-'))
+  const directory = clusterDirectory('default', base)
+  createDirectories(directory)
+  const getuid = vi.spyOn(process, 'getuid').mockReturnValue(1000)
+  onTestFinished(() => {
+    getuid.mockRestore()
+    rmSync(base, { recursive: true })
+  })
+  // The two records as version 1.3 writes them.
+  const components = { 'containerd-node-1': { restarts: 0 } }
+  writeJsonFile(directory.stateFile, { supervisorPid: 0, folder: directory.root, runtime: 'containerd', components })
+  const lastStart = { folder: directory.root, engine: 'unix:///var/run/docker.sock', runtime: 'containerd' }
+  writeJsonFile(join(directory.root, 'last-start.json'), lastStart)
+
+  await expect(tearDown(directory)).rejects.toThrow('sudo env "PATH=$PATH" npm run cluster -- down')
+  expect(startCommand(directory)).toBe('npm start -- --runtime containerd')
+  expect(lastStartOf(directory)?.runtime).toBe('containerd')
 })
