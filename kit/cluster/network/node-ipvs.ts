@@ -7,6 +7,7 @@ import type { IpvsApplier, RealServer, VirtualServer } from '#proxy/given/ipvs/v
 import { demandProgram, runProgram } from '../images/host-program.ts'
 import { NODE_IMAGE } from '../images/recipes.ts'
 import { runInContainer } from '../images/run-in-container.ts'
+import { SERVICE_CIDR } from './cluster-services.ts'
 import { execInContainer } from './container-exec.ts'
 import { CLUSTER_LABEL } from './network.ts'
 
@@ -81,8 +82,11 @@ export async function checkIpvs(inContainer: boolean): Promise<void> {
  * way. That must happen before a node starts, because IPVS_SYSCTLS do not exist without them.
  */
 export async function loadIpvs(docker: Dockerode, clusterName: string): Promise<void> {
-  const trial =
-    'GATEWAY=127.0.0.1 /node-ipvs && iptables -A OUTPUT -j CONNMARK --set-mark 1 && ipvsadm -A -t 127.0.0.1:1 -s rr'
+  const trial = [
+    `NODE_IP=127.0.0.1 GATEWAY=127.0.0.1 SERVICE_CIDR=${SERVICE_CIDR} /node-ipvs`,
+    'iptables -A OUTPUT -j CONNMARK --set-mark 1',
+    'ipvsadm -A -t 127.0.0.1:1 -s rr',
+  ].join(' && ')
   const { exitCode, output } = await runInContainer(docker, {
     image: NODE_IMAGE,
     command: ['sh', '-c', trial],

@@ -7,7 +7,10 @@
 
 set -e
 
-ip route add local 0.0.0.0/0 dev lo table 100
+ip route add local 0.0.0.0/0 dev lo src "$NODE_IP" table 100
+# If IPVS chooses an endpoint with the node's own address, it does not route the packet again. So a packet that the node
+# itself sends to a cluster IP must already be on its way to this node.
+ip rule add pref 99 iif lo to "$SERVICE_CIDR" table 100
 # A packet keeps its mark when IPVS sends it on. It then counts as one that the node itself sends.
 ip rule add pref 100 iif lo table main
 # Older versions of busybox take no mask, so the second rule is for packets that are also marked for masquerading.
