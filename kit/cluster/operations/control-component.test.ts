@@ -7,6 +7,7 @@ vi.mock('../components/bundle-programs.ts', () => ({
   bundlePrograms: () => Promise.reject(new Error('Build failed')),
 }))
 vi.mock('../processes/running-state.ts', () => ({
+  demandRightsFor: () => {},
   runningState: async () => ({ mine: '3', components: { running: { pid: 'none' }, stopped: { stopped: true } } }),
   switchedOffNodeOf: () => undefined,
 }))
