@@ -10,7 +10,7 @@
  * Ctrl-C. It uses the same port as last time if it can, because the browser stores your work separately for each port.
  */
 
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -18,17 +18,10 @@ import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { placeInLab } from '#course/core.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
 import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
+import { experimentOf, frontPageOf, readLabPages, readPage, splitFrontPage } from '#course/guides/guide-files.ts'
 import { withoutPathLinks } from '#course/guides/path-links.ts'
 import { replacePictures } from '#course/guides/pictures.ts'
-import {
-  experimentIn,
-  guideOf,
-  PROLOGUE,
-  readingPath,
-  type Stop,
-  wayOn,
-  withoutBuilderParts,
-} from '#course/guides/reading-path.ts'
+import { PROLOGUE, readingPath, type Stop, wayOn, withoutBuilderParts } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { pageWidth } from '#course/terminal/layout.ts'
@@ -49,37 +42,55 @@ export async function main(args: string[]): Promise<number> {
   const [name, answer] = positionals
   const labs = readCatalog()
   const path = readingPath(repositoryRoot, labs)
-  const { id, source, cut } = choosePage(labs, path, name)
+  const { id, source, read } = choosePage(labs, path, name)
   if (!existsSync(join(repositoryRoot, source))) {
     console.error(`This guide is not here: ${source} is missing. Git brings it back: git checkout -- ${source}`)
     return 1
   }
-  const guide = readFileSync(join(repositoryRoot, source), 'utf8').replaceAll('\r\n', '\n')
-  const part = replacePictures(
-    cut(withoutPathLinks(guide)),
-    source,
-    (file, description) => `*Picture* (\`${file}\`): ${description}`,
-  )
-  const text = unfold(filesAsPaths(part, source), `npm run guide ${id}`, answer) + lastLines(path, id, answer)
+  const text = unfold(read(), `npm run guide ${id}`, answer) + lastLines(path, id, answer)
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4, 2)
   await show(`${['', ...lines, ''].join('\n')}\n`)
   return 0
 }
 
 interface ChosenPage extends Pick<Stop, 'id' | 'source'> {
-  /** Takes the text of the source, and returns the part to show. */
-  cut(guide: string): string
+  /** Returns the Markdown to show. The source must exist. */
+  read(): string
 }
 
 function choosePage(labs: readonly Lab[], path: readonly Stop[], name: string | undefined): ChosenPage {
   const stop = path.find(({ id }) => id === (name ?? PROLOGUE.id))
-  if (stop?.shows === 'opening') return { ...stop, cut: (guide) => withoutBuilderParts(guide).split(/^## \d/m)[0]! }
-  if (stop?.shows === 'experiment') return { ...stop, cut: experimentIn }
-  if (stop?.shows === 'file') return { ...stop, cut: (guide) => guide }
+  if (stop?.id.endsWith('.0')) {
+    return { ...stop, read: () => withoutBuilderParts(splitFrontPage(readForTerminal(stop.source)).opening) }
+  }
+  if (stop && !stop.question) return { ...stop, read: () => readForTerminal(stop.source) }
   const { lab, step } = selectLab(labs, name, 'guide')
-  const title = stop?.question ? `# ${stop.question}\n\n` : ''
-  const cut = (guide: string) => (step ? title + sectionOf(guide, lab, step) : guide)
-  return { id: step?.id ?? String(lab.number), source: guideOf(lab), cut }
+  if (!step) return { id: String(lab.number), source: frontPageOf(lab), read: () => wholeGuide(lab) }
+  const title = stop ? `# ${stop.question}\n\n` : ''
+  return { id: step.id, source: step.guide ?? frontPageOf(lab), read: () => title + guideOfStep(lab, step) }
+}
+
+/** A terminal can neither follow a link nor show a picture. */
+function readForTerminal(source: string): string {
+  const markdown = withoutPathLinks(readPage(repositoryRoot, source))
+  const describe = (file: string, description: string) => `*Picture* (\`${file}\`): ${description}`
+  return filesAsPaths(replacePictures(markdown, source, describe), source)
+}
+
+/** The closing experiment follows the core. */
+function wholeGuide(lab: Lab): string {
+  const hasExperiment = existsSync(join(repositoryRoot, experimentOf(lab)))
+  const pages = readLabPages(repositoryRoot, lab, readForTerminal).flatMap(({ id, markdown }) => {
+    if (id === `${lab.number}.0`) return [markdown]
+    const experiment = hasExperiment && id === lab.core.steps.at(-1) ? [readForTerminal(experimentOf(lab))] : []
+    return [markdown, ...experiment].map(asSection)
+  })
+  return pages.join('\n')
+}
+
+/** Moves the headings of a page one level down, so that it can stand below a title. */
+function asSection(page: string): string {
+  return page.startsWith('# ') ? page.replace(/^```[\s\S]*?^```$|^(?=#+ )/gm, (code) => code || '#') : page
 }
 
 /** A page of the book ends with the commands for the following ones. A single answer does not. */
@@ -127,12 +138,12 @@ async function serve(wanted?: string): Promise<number> {
 }
 
 /** A reader may begin at any step, so each one gets what holds for all of them. */
-function sectionOf(guide: string, lab: Lab, step: Step): string {
-  const [, ...sections] = guide.split(/^(?=## )/m)
-  const section = sections
-    .find((each) => each.startsWith(`## ${step.id} `))
-    ?.replace('\n', `\n\n*${placeInLab(lab, step)}*\n`)
-  if (!section) return guide
+function guideOfStep(lab: Lab, step: Step): string {
+  const pages = readLabPages(repositoryRoot, lab, readForTerminal)
+  const page = pages.find(({ id }) => id === step.id)
+  if (!page) return wholeGuide(lab)
+  const section = asSection(page.markdown).replace('\n', `\n\n*${placeInLab(lab, step)}*\n`)
+  const guide = pages.map(({ markdown }) => asSection(markdown)).join('\n')
   const expectations = guide.split(/^(?=###? )/m).find((each) => each.startsWith('### What the tests expect')) ?? ''
   const aboutCommands = /^.* questions under \*Predict\*[\s\S]*?\n\n/m.exec(guide)?.[0] ?? ''
   const shared = [aboutCommands, section.includes(expectations) ? '' : expectations].join('')

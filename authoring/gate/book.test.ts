@@ -3,22 +3,16 @@ import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withoutSolutions } from '#cli/edition/guide-files.ts'
-import { gitHubAnchorOf, readCatalog } from '#course/catalog.ts'
+import { readCatalog } from '#course/catalog.ts'
 import { coreSteps } from '#course/core.ts'
 import { withoutAnswers } from '#course/guides/folded-answers.ts'
-import {
-  chapterFilesOf,
-  experimentIn,
-  markdownFilesOf,
-  PROLOGUE,
-  readingPath,
-  type Stop,
-  titleOf,
-} from '#course/guides/reading-path.ts'
+import { chapterFilesOf, experimentOf, markdownFilesOf, readGuide } from '#course/guides/guide-files.ts'
+import { PROLOGUE, readingPath } from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
+import { withoutCode } from './page-claims.ts'
 
 /** A shorter line, such as `return undefined`, gives nothing away. */
 const TELLING_LENGTH = 30
@@ -28,34 +22,28 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8').replaceAll
 const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
 
 it('leads a reader of the Markdown along the main path by its links alone (if not: npm run stubs)', () => {
-  const visited: string[] = []
-  let file = PROLOGUE.source
-  let rest = read(file)
+  const visited = [PROLOGUE.source]
   for (;;) {
-    const [, title, target, anchor] = /^\*\*Next:\*\* \[(.*)\]\(([^#)]*)#?(.*)\)$/m.exec(rest) ?? []
-    if (!title || visited.includes(title)) break
-    visited.push(title)
-    if (target) file = posix.join(file, '..', target)
-    const sections = read(file).split(/^(?=#+ )/m)
-    const at = anchor ? sections.findIndex((section) => gitHubAnchorOf(titleOf(section)) === anchor) : 0
-    expect(at, `${file}#${anchor}`).toBeGreaterThanOrEqual(0)
-    rest = sections.slice(at).join('')
+    const [, target] = /^\*\*Next:\*\* \[.*\]\((.*)\)$/m.exec(read(visited.at(-1)!)) ?? []
+    const file = target && posix.join(visited.at(-1)!, '..', target)
+    if (!file || visited.includes(file)) break
+    visited.push(file)
   }
-  const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth && stop !== PROLOGUE)
-  const titleIn = ({ shows, source, question, title }: Stop) =>
-    shows === 'experiment' ? titleOf(experimentIn(read(source))) : (question ?? title)
-  expect(visited).toEqual(mainPath.map(titleIn))
+  const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth)
+  expect(visited).toEqual(mainPath.map(({ source }) => source))
 })
 
 describe.each(readCatalog())('the guide of lab $number', (lab) => {
-  const guide = read(`labs/${lab.name}/README.md`)
-  const sectionOf = (id: string) => guide.split(/^(?=## )/m).find((section) => section.startsWith(`## ${id} `))!
+  const pages = markdownFilesOf(root, lab.name).filter((file) => !chapterFilesOf(root, lab.name).includes(file))
+  const guide = pages.map(read).join('\n')
+  const sectionOf = (id: string) => readGuide(root, lab, lab.steps.find((step) => step.id === id)!)
 
   it('has its core and all its Markdown files in the book (if not: book-chapters.ts)', () => {
     const asked = readingPath(root, [lab]).filter(({ question }) => question?.endsWith('?'))
     expect(asked.map(({ id }) => id)).toEqual(expect.arrayContaining([...lab.core.steps]))
-    const files = listFolder(join(root, 'labs', lab.name)).filter((name) => name.endsWith('.md'))
-    expect(files.map((name) => `labs/${lab.name}/${name}`).sort()).toEqual(markdownFilesOf(root, lab.name).sort())
+    const folders = [`labs/${lab.name}`, `labs/${lab.name}/guide`]
+    const files = folders.flatMap((folder) => listFolder(join(root, folder)).map((name) => `${folder}/${name}`))
+    expect(files.filter((file) => file.endsWith('.md')).sort()).toEqual(markdownFilesOf(root, lab.name).sort())
   })
 
   it.each(chapterFilesOf(root, lab.name))('begins %s with a question, and folds our solution in it', (file) => {
@@ -69,7 +57,7 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
   })
 
   it('closes each aside before the next heading, so that no link leads into a closed fold', () => {
-    const sections = guide.split(/^##+ /m)
+    const sections = pages.flatMap((file) => withoutCode(read(file)).split(/^#+ /m))
     const marks = sections.map((section) => section.match(/(?<=<!-- )\/?aside/g)?.join('') ?? '')
     expect(marks.filter((each) => !/^(aside\/aside)*$/.test(each))).toEqual([])
   })
@@ -78,12 +66,12 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
     expect(lab.steps.map(({ id }) => id).filter((id) => !/^Our solution: \[/m.test(sectionOf(id)))).toEqual([])
   })
 
-  it('ends its core with an experiment', () => {
-    expect(sectionOf(lab.core.steps.at(-1)!)).toMatch(/^### Experiment: /m)
+  it('has a closing experiment', () => {
+    expect(read(experimentOf(lab))).toMatch(/^# Experiment: /m)
   })
 
   it("begins each experiment in the book's own, emptied cluster, and names no other", () => {
-    for (const text of [experimentIn(guide), ...chapterFilesOf(root, lab.name).map(read)]) {
+    for (const text of [experimentOf(lab), ...chapterFilesOf(root, lab.name)].map(read)) {
       expect(text).toContain('down --name book --delete-data\nnpm start -- --name book ')
       expect(text.match(/(muscle-|bm-|\.cluster\/)default/g)).toBeNull()
     }
@@ -117,6 +105,6 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
     const foundIn = (text: string) => secrets.filter((line) => text.includes(line))
     expect(foundIn(guide)).not.toEqual([])
     expect(markdownFilesOf(root, lab.name).flatMap((file) => foundIn(withoutSolutions(read(file))))).toEqual([])
-    expect(withoutSolutions(guide).match(/\]\(\.\.\/\.\.\/solutions\/.*/g)).toBeNull()
+    expect(withoutSolutions(guide).match(/\]\((\.\.\/)+solutions\/.*/g)).toBeNull()
   })
 })

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { quickTests, readCatalog } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { markdownFilesOf } from '#course/guides/reading-path.ts'
+import { markdownFilesOf } from '#course/guides/guide-files.ts'
 import { hasHarm } from '#course/runner/demos/figure.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { showsHarm } from '#course/runner/demos/harm.ts'
@@ -62,12 +62,10 @@ describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   })
 })
 
-const guides = labs.flatMap(({ name }) => markdownFilesOf(root, name))
+const guides = labs.map(({ name }) => ({ name, pages: markdownFilesOf(root, name) }))
+const others = isStepChosen() ? [] : AROUND_LABS.map((name) => ({ name, pages: [name] }))
 
-it.each([...guides, ...(isStepChosen() ? [] : AROUND_LABS)])(
-  '%s has current figures (if not: npm run stubs)',
-  async (guide) => {
-    const files = [...(await fillFigures(course, guide, read(guide)))]
-    expect(files.filter(([path, text]) => read(path) !== text).map(([path]) => path)).toEqual([])
-  },
-)
+it.each([...guides, ...others])('$name has current figures (if not: npm run stubs)', async ({ pages }) => {
+  const files = [...(await fillFigures(course, pages, read))]
+  expect(files.filter(([path, text]) => read(path) !== text).map(([path]) => path)).toEqual([])
+})

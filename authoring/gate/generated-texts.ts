@@ -2,10 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readAddresses } from '#course/addresses.ts'
-import { parseLab } from '#course/catalog.ts'
+import { parseLab, stepPagesOf } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
+import { markdownFilesOf, readLabPages } from '#course/guides/guide-files.ts'
 import { withoutPathLinks, withPathLinks } from '#course/guides/path-links.ts'
-import { markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
+import { readingPath } from '#course/guides/reading-path.ts'
 import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { replaceSwitches } from '#course/switches/blocks.ts'
@@ -31,24 +32,26 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
   const trees = new Map(course.labs.map(({ name }) => [name, generateStubTree(root, name)]))
   const stubsOf = (name: string) => trees.get(name) ?? generateStubTree(root, name)
 
-  for (const guide of guidesOf(course, request.labs)) {
+  const guides = guidesOf(course, request.labs)
+  for (const guide of guides) {
     drafts.fill(guide, (text) => fillIncludes(text, root, stubsOf))
     drafts.fill(guide, (text) => replaceSwitches(text, root, guide, switchesText))
-    if (!request.withFigures) continue
-    for (const [path, text] of await fillFigures(course, guide, drafts.read(guide))) drafts.set(path, text)
+  }
+  if (request.withFigures) {
+    for (const [path, text] of await fillFigures(course, guides, (guide) => drafts.read(guide))) drafts.set(path, text)
   }
   // The hours depend on the length of the guides, and the lists of steps show the hours.
   const labs = course.labs.map((lab) => {
     const path = `labs/${lab.name}/lab.yaml`
-    const guide = withoutPathLinks(drafts.read(`labs/${lab.name}/README.md`))
-    drafts.fill(path, (yaml) => fillHours(yaml, root, lab, guide, stubsOf(lab.name).tasks))
-    return parseLab(lab.name, drafts.read(path))
+    const pages = readLabPages(root, lab, (source) => withoutPathLinks(drafts.read(source)))
+    drafts.fill(path, (yaml) => fillHours(yaml, root, lab, pages, stubsOf(lab.name).tasks))
+    return parseLab(lab.name, drafts.read(path), stepPagesOf(root, lab.name))
   })
-  for (const lab of labs) drafts.fill(`labs/${lab.name}/README.md`, (guide) => fillCore(guide, lab, labs))
-  const stops = readingPath(root, labs)
-  for (const source of new Set(stops.map((stop) => stop.source))) {
-    drafts.fill(source, () => withPathLinks(source, stops, (file) => drafts.read(file)))
+  for (const lab of labs) {
+    for (const page of markdownFilesOf(root, lab.name)) drafts.fill(page, (text) => fillCore(text, page, lab, labs))
   }
+  const stops = readingPath(root, labs)
+  for (const page of guidesOf(course, [])) drafts.fill(page, (text) => withPathLinks(text, page, stops))
   for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }

@@ -1,12 +1,13 @@
 /** Checks that are only for guides: the steps of the lab, their tasks, and the members of classes. */
 
-import type { Lab } from '#course/catalog.ts'
-import { inLearningOrder, isInCore } from '#course/core.ts'
+import { headingOf, type Lab } from '#course/catalog.ts'
+import { isInCore } from '#course/core.ts'
+import type { LabPage } from '#course/guides/guide-files.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import type { StubTree } from '#course/stubs/stub-tree.ts'
 import { checkPage, codeSpans, headings, type PageWorld, withoutCode } from './page-claims.ts'
 
-/** The section of an extension has these parts, in this order. */
+/** The page of an extension has these parts, in this order. */
 export const RHYTHM = [
   'Why it exists',
   'The idea',
@@ -28,19 +29,26 @@ export interface GuideWorld extends PageWorld {
 }
 
 /** Returns all problems of a guide, as sentences. */
-export function checkGuide(guide: string, world: GuideWorld): string[] {
+export function checkGuide(pages: readonly LabPage[], world: GuideWorld): string[] {
+  const guide = pages.map(({ markdown }) => markdown).join('\n')
   const prose = withoutCode(guide)
+  const proseOf: ProseOf = (id) => withoutCode(pages.find((page) => page.id === id)?.markdown ?? '')
   return [
     ...checkOpening(guide, world),
     ...checkFileLinks(prose),
-    ...checkSections(prose, world),
-    ...checkSources(prose, world),
-    ...checkTasks(prose, world),
+    ...checkSections(pages, proseOf, world),
+    ...checkSources(proseOf, world),
+    ...checkTasks(proseOf, world),
     ...checkMembers(prose, world),
     ...checkImports(guide, world),
-    ...checkPage(`labs/${world.lab.name}/README.md`, guide, world),
+    ...pages.flatMap(({ source, markdown }) =>
+      checkPage(source, markdown, world).map((problem) => `${source}: ${problem}`),
+    ),
   ]
 }
+
+/** Returns the page of a step, without its code blocks. */
+type ProseOf = (id: string) => string
 
 /** A guide points to the lessons, and asks for the first task, which is a part of its core's first step. */
 function checkOpening(guide: string, { lab, stubs }: GuideWorld): string[] {
@@ -70,34 +78,32 @@ function endOfPath(name: string): string {
     .replace(/^#\w+\/|^(\.\.?\/)+/, '')
 }
 
-function checkSections(prose: string, { lab }: GuideWorld): string[] {
+function checkSections(pages: readonly LabPage[], proseOf: ProseOf, { lab }: GuideWorld): string[] {
   const problems: string[] = []
-  const found = headings(prose).filter(({ level, text }) => level === 2 && /^\d+\.\d+ /.test(text))
-  const wanted = inLearningOrder(lab).map((step) => `${step.id} ${step.title}`)
-  const titles = found.map(({ text }) => text.replace(/ ★$/, ''))
-  for (const title of wanted) if (!titles.includes(title)) problems.push(`there is no section "## ${title}"`)
-  for (const title of titles) if (!wanted.includes(title)) problems.push(`"## ${title}" is no step of lab.yaml`)
-  if (problems.length === 0 && titles.join() !== wanted.join()) problems.push('the core does not come first')
+  for (const { id, source } of pages) {
+    const isStep = /\.[1-9]/.test(id)
+    if (isStep && !lab.steps.some((step) => step.id === id)) problems.push(`${source} is no step of lab.yaml`)
+  }
   for (const step of lab.steps) {
-    const parts = headings(sectionOf(prose, step.id)).filter(({ level }) => level === 3)
+    // A teacher's own step may be a section of the front page, so its headings may be one level lower.
+    const [title, ...parts] = headings(proseOf(step.id))
+    if (title?.text !== headingOf(step)) problems.push(`there is no page that begins with "# ${headingOf(step)}"`)
     const missing = (isInCore(lab, step) ? CORE_RHYTHM : RHYTHM).filter(
       (part) => !parts.some(({ text }) => text === part),
     )
-    if (missing.length > 0)
-      problems.push(`section ${step.id} lacks ${missing.map((part) => `"### ${part}"`).join(', ')}`)
-    if (!sectionOf(prose, step.id).includes('<details>'))
-      problems.push(`section ${step.id} folds no answer in <details>`)
+    if (missing.length > 0) problems.push(`step ${step.id} lacks ${missing.map((part) => `"## ${part}"`).join(', ')}`)
+    if (!proseOf(step.id).includes('<details>')) problems.push(`step ${step.id} folds no answer in <details>`)
   }
   return problems
 }
 
 /** The task box of a step must name its files and parts. Each name in it must occur in the code that learners get. */
-function checkTasks(prose: string, { lab, stubs, givenCode }: GuideWorld): string[] {
+function checkTasks(proseOf: ProseOf, { lab, stubs, givenCode }: GuideWorld): string[] {
   const knownNames = new Set([...stubs.files.values(), givenCode].join('\n').match(/\w+/g))
   return lab.steps.flatMap((step) => {
     const tasks = stubs.tasks.filter((task) => task.step === step.id)
-    const box = quotedBlocks(sectionOf(prose, step.id)).find((block) => block.startsWith(`**Task ${step.id}**`))
-    if (!box) return [`section ${step.id} has no box "> **Task ${step.id}** — file …, symbols …"`]
+    const box = quotedBlocks(proseOf(step.id)).find((block) => block.startsWith(`**Task ${step.id}**`))
+    if (!box) return [`step ${step.id} has no box "> **Task ${step.id}** — file …, symbols …"`]
     const spans = codeSpans(box)
     const problems: string[] = []
     for (const file of step.files) {
@@ -122,14 +128,14 @@ function namesIn(span: string): string[] {
 }
 
 /** Each step ends with upstream's file and function: "Read the real thing: [`fit.go`](https://…), function `fitsRequest`." */
-function checkSources(prose: string, { lab }: GuideWorld): string[] {
+function checkSources(proseOf: ProseOf, { lab }: GuideWorld): string[] {
   return lab.steps.flatMap(({ id }) => {
-    const paragraphs = sectionOf(prose, id).split('\n\n')
+    const paragraphs = proseOf(id).split('\n\n')
     const source = paragraphs.find((paragraph) => paragraph.startsWith('Read the real thing:')) ?? ''
     const names = codeSpans(source.replace(/\[[^\]]*\]/g, ''))
     return source.includes('](https://') && names.length > 0
       ? []
-      : [`section ${id} lacks "Read the real thing: [\`FILE\`](https://…), function \`NAME\`."`]
+      : [`step ${id} lacks "Read the real thing: [\`FILE\`](https://…), function \`NAME\`."`]
   })
 }
 
@@ -161,15 +167,6 @@ function checkImports(guide: string, { stubs }: GuideWorld): string[] {
       .filter((name) => !exported.includes(name))
       .map((name) => `src/${file} has no ${name}`)
   })
-}
-
-/** The text of `## 3.1 …` up to the next heading of its level. */
-function sectionOf(prose: string, id: string): string {
-  const start = prose.search(new RegExp(`^## ${id.replace('.', '\\.')} `, 'm'))
-  if (start === -1) return ''
-  const rest = prose.slice(start + 3)
-  const end = rest.search(/^## /m)
-  return end === -1 ? rest : rest.slice(0, end)
 }
 
 function quotedBlocks(text: string): string[] {

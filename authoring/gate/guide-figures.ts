@@ -26,8 +26,29 @@ export const OBVIOUS_BLOCK = /<!-- obvious: (\S+) -->\n[\s\S]*?<!-- \/obvious --
 /** The figures of each run, by its demo and code. One run records all exports of a demo. */
 type Runs = Map<string, Readonly<Record<string, Figure>>>
 
-/** Plays the figures of one guide. Returns the new texts of the guide and of its record of figures, by path. */
-export async function fillFigures(course: Course, guide: string, text: string): Promise<Map<string, string>> {
+/**
+ * Plays the figures of some pages. Returns the new texts of the pages and of their records of figures, by path.
+ *
+ * @param guides if they include a step's page, they must include all pages of its lab, which share one record
+ */
+export async function fillFigures(
+  course: Course,
+  guides: readonly string[],
+  read: (guide: string) => string,
+): Promise<Map<string, string>> {
+  const files = new Map<string, string>()
+  const records = new Map<string, Map<string, Figure>>()
+  for (const guide of guides) {
+    const figures = records.get(figuresFile(guide)) ?? new Map<string, Figure>()
+    files.set(guide, await fillPage(course, guide, read(guide), figures))
+    if (figures.size > 0) records.set(figuresFile(guide), figures)
+  }
+  for (const [path, figures] of records) files.set(path, recordOf(figures))
+  return files
+}
+
+/** Returns the new text of the page, and adds its figures to `figures`. */
+async function fillPage(course: Course, guide: string, text: string, figures: Map<string, Figure>): Promise<string> {
   // Otherwise, a block would reach to the end of the next one, and the prose between them would be lost.
   for (const kind of ['figure', 'obvious']) {
     const count = (comment: string) => text.split(comment).length
@@ -35,19 +56,15 @@ export async function fillFigures(course: Course, guide: string, text: string): 
   }
 
   const runs: Runs = new Map()
-  const figures = new Map<string, Figure>()
   for (const [, name = ''] of text.matchAll(FIGURE_BLOCK)) {
     const figure = await playFigure(course, name, runs).catch((error: Error) => {
       throw new Error(`${guide}, figure "${name}": ${error.message}`, { cause: error })
     })
     figures.set(name, figure)
   }
-  const filled = text
+  return text
     .replace(OBVIOUS_BLOCK, (_, id: string) => block('obvious', id, 'ts', dedent(mutantOf(course, id).changedLines!)))
     .replace(FIGURE_BLOCK, (_, name: string) => block('figure', name, 'text', textOf(figures.get(name)!)))
-  const files = new Map([[guide, filled]])
-  if (figures.size > 0) files.set(figuresFile(guide), recordOf(figures))
-  return files
 }
 
 async function playFigure(course: Course, name: string, runs: Runs): Promise<Figure> {

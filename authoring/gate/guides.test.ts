@@ -9,7 +9,7 @@ import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { guideSection, readCatalog } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { chapterFilesOf } from '#course/guides/reading-path.ts'
+import { chapterFilesOf, experimentOf, readLabPages, readPage } from '#course/guides/guide-files.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
@@ -54,18 +54,18 @@ describe('the guides', () => {
   it.each(labs.map((lab) => ({ lab, name: lab.name })))(
     '$name refers only to files, commands and symbols that exist',
     ({ lab }) => {
-      const file = join(root, 'labs', lab.name, 'README.md')
-      expect(existsSync(file), 'the guide exists').toBe(true)
+      const experiment = { id: 'experiment', source: experimentOf(lab), markdown: readPage(root, experimentOf(lab)) }
+      const pages = [...readLabPages(root, lab), experiment]
       const stubs = generateStubTree(root, lab.name)
       // The schemas have the fields of all API objects.
       const givenCode = readSources(`labs/${lab.name}/given`, 'kit/core', 'labs/02-apiserver/given/schemas')
-      expect(checkGuide(readFileSync(file, 'utf8'), { ...world, lab, stubs, givenCode })).toEqual([])
+      expect(checkGuide(pages, { ...world, lab, stubs, givenCode })).toEqual([])
     },
   )
 
-  it('have the sections that reports link to', () => {
+  it('have the pages that reports link to', () => {
     const links = labs.flatMap((lab) => lab.steps.map((step) => `[${step.id}](${guideSection(lab, step)})`))
-    expect(links).toContain('[4.19](labs/04-controllers/README.md#419-an-operator-of-your-own-)')
+    expect(links).toContain('[4.19](labs/04-controllers/guide/19-an-operator-of-your-own.md)')
     expect(checkPage('README.md', links.join('\n'), world)).toEqual([])
   })
 })
@@ -179,7 +179,7 @@ describe('the README', () => {
 
   it("shows the draft of lab 3's first task", () => {
     // cli/first-task.test.ts checks the report that this draft gets.
-    const guide = readFileSync(join(root, 'labs/03-scheduler/README.md'), 'utf8')
+    const guide = readPage(root, 'labs/03-scheduler/guide/03-filtering-by-resources-and-host-ports.md')
     expect(guide).toContain(`\`\`\`ts\n${fenced('ts', 2)}\`\`\``)
   })
 
@@ -236,50 +236,62 @@ describe('the check of guides', () => {
 
 Or begin with \`npm run lesson scheduler\`.
 
-## 3.1 The queue
+# 3.1 The queue
 
 > **First task**: write \`Queue.pop\`.
 
-### Why it exists
-### The idea
-### Invariants
-### Predict
+## Why it exists
+## The idea
+## Invariants
+## Predict
 <details><summary>Answer</summary></details>
 
-### Task
+## Task
 
-> **Task 3.1** — file [\`kit/simulators/random.ts\`](../../kit/simulators/random.ts) and
-> [\`src/queue.ts\`](src/queue.ts), symbols \`Queue.pop\`
+> **Task 3.1** — file [\`kit/simulators/random.ts\`](../../../kit/simulators/random.ts) and
+> [\`src/queue.ts\`](../src/queue.ts), symbols \`Queue.pop\`
 
-### Check your work
+## Check your work
 \`npm run lab 3.1\`, \`npm start -- --mine 3\`
-### What production does differently
+## What production does differently
 
 Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Pop\`.
 `
-  const accepted = (text: string) => checkGuide(text, small)
+  function accepted(text: string): string[] {
+    const [front = '', page = ''] = text.split(/^(?=# 3\.1)/m)
+    const pages = [
+      { id: '3.0', source: 'labs/03-scheduler/README.md', markdown: front },
+      { id: '3.1', source: 'labs/03-scheduler/guide/01-scheduling-queue.md', markdown: page },
+    ]
+    return checkGuide(pages, small).map((problem) => problem.replace(/^\S+\.md: /, ''))
+  }
 
   it('accepts a right guide', () => {
     expect(accepted(guide)).toEqual([])
   })
 
   it.each([
-    ['a title that is not lab.yaml’s', 'The queue\n', 'The line\n', 'there is no section "## 3.1 The queue"'],
+    [
+      'a title that is not lab.yaml’s',
+      'The queue\n',
+      'The line\n',
+      'there is no page that begins with "# 3.1 The queue"',
+    ],
     ['an opening without the lessons', 'lesson scheduler', 'lab', 'the opening does not point to the lessons'],
     ['a first task that is no part', 'write `Queue.pop`', 'write `Queue`', expect.stringContaining('**First task**')],
     [
       'an import for a link',
-      '[`src/queue.ts`](src/queue.ts)',
+      '[`src/queue.ts`](../src/queue.ts)',
       '`#scheduler/queue.ts`',
       '#scheduler/queue.ts is named without a link',
     ],
     [
       'a link to another file',
-      '(src/queue.ts)',
-      '(src/cache.ts)',
-      'the link src/queue.ts leads to another file, src/cache.ts',
+      '(../src/queue.ts)',
+      '(../src/cache.ts)',
+      'the link src/queue.ts leads to another file, ../src/cache.ts',
     ],
-    ['a missing part of the rhythm', '### Task\n', '', 'section 3.1 lacks "### Task"'],
+    ['a missing part of the rhythm', '## Task\n', '', 'step 3.1 lacks "## Task"'],
     ['a part that the box forgets', ', symbols `Queue.pop`', '', 'the box of 3.1 does not name the symbol Queue.pop'],
     [
       'a made-up symbol in the box',
@@ -289,8 +301,8 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
     ],
     [
       'a member that does not exist',
-      '### The idea\n',
-      '### The idea\n`Queue.push`\n',
+      '## The idea\n',
+      '## The idea\n`Queue.push`\n',
       'Queue has no member push (`Queue.push`)',
     ],
     [
@@ -309,26 +321,26 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
     ['an option of another command', '--mine', '--watch', 'start does not take --watch'],
     [
       'a script that imports what does not exist',
-      '### The idea\n',
-      "### The idea\n```sh\nimport { Line } from '#scheduler/queue.ts'\n```\n",
+      '## The idea\n',
+      "## The idea\n```sh\nimport { Line } from '#scheduler/queue.ts'\n```\n",
       'src/queue.ts has no Line',
     ],
     [
       'a missing way to the source',
       ', function `Pop`',
       '',
-      'section 3.1 lacks "Read the real thing: [`FILE`](https://…), function `NAME`."',
+      'step 3.1 lacks "Read the real thing: [`FILE`](https://…), function `NAME`."',
     ],
     [
       'a link that leads nowhere',
-      '### The idea\n',
-      '### The idea\n[x](nowhere.md)\n',
+      '## The idea\n',
+      '## The idea\n[x](nowhere.md)\n',
       'the link nowhere.md leads nowhere',
     ],
     [
       'an anchor that does not exist',
-      '### The idea\n',
-      '### The idea\n[x](#34-no)\n',
+      '## The idea\n',
+      '## The idea\n[x](#34-no)\n',
       'the link #34-no names no heading',
     ],
   ])('finds %s', (_, right, wrong, problem) => {

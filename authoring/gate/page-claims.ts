@@ -27,8 +27,8 @@ export function checkPage(path: string, page: string, world: PageWorld): string[
 }
 
 /**
- * `src/queue.ts`, `kit/simulators/random.ts`, `labs/03-scheduler/`: below the root, or beside the page. Or an
- * import: `#kit/api/objects.ts`.
+ * `src/queue.ts`, `kit/simulators/random.ts`, `labs/03-scheduler/`: below the root, or beside the page or its lab's
+ * front page. Or an import: `#kit/api/objects.ts`.
  */
 function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   // A relative import begins at the learner's file, so its link says where it leads.
@@ -39,7 +39,12 @@ function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   // The record and the shop's manifest exist only once a learner has begun a lesson.
   return paths
     .filter((span) => span !== RECORD_FILE && span !== SHOP_MANIFEST)
-    .filter((span) => ![root, join(root, dirname(path))].some((place) => existsSync(join(place, fileOf(span)))))
+    .filter(
+      (span) =>
+        ![root, join(root, dirname(path).replace(/\/guide$/, ''))].some((place) =>
+          existsSync(join(place, fileOf(span))),
+        ),
+    )
     .map((span) => `there is no ${span}`)
 }
 

@@ -35,7 +35,8 @@ it('finds each error message on the page that its entry leads to, where a search
 })
 
 it('notices a message that stands only on another page of the same guide', () => {
-  const target = '03-scheduler/README.md#32-resource-requests-and-the-scheduler-cache "OutOfcpu"'
+  const target =
+    '03-scheduler/guide/02-resource-requests-and-the-scheduler-cache.md#32-resource-requests-and-the-scheduler-cache "OutOfcpu"'
   expect(missingMessages(`- [\`OutOfcpu\`, \`Too many pods\`](${target})`)).toEqual(['Too many pods'])
 })
 
@@ -45,5 +46,7 @@ it.each([
   ['when-a-binding-fails "words that are gone"', /^none$/],
   ['a-heading-that-is-gone "OutOfcpu"', /^none$/],
 ])('leads from #%s to %s', (target, address) => {
-  expect(addressOf(`[Why?](03-scheduler/README.md#${target})`) ?? 'none').toMatch(address)
+  expect(
+    addressOf(`[Why?](03-scheduler/guide/02-resource-requests-and-the-scheduler-cache.md#${target})`) ?? 'none',
+  ).toMatch(address)
 })

@@ -87,7 +87,7 @@ const placesOf = (isWrong: (command: string) => boolean) =>
 
 it('reads guides, lessons, demos, examples, docs, messages and debriefs', () => {
   const places = placesOf((command) => HARMS.test(command)).join('\n')
-  const kinds = ['labs/03-scheduler/README.md', 'shop/lessons/', '/demos/', 'examples/', 'docs/', 'shop/exercises/']
+  const kinds = ['labs/03-scheduler/guide/', 'shop/lessons/', '/demos/', 'examples/', 'docs/', 'shop/exercises/']
   for (const kind of [...kinds, 'endless-drain, ']) expect(places).toContain(kind)
 })
 

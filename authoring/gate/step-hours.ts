@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
+import type { LabPage } from '#course/guides/guide-files.ts'
 import { mentions } from '#course/migrate/merge-parts.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
@@ -18,14 +19,19 @@ const RULES_PER_HOUR = 12
 const HEAD_OF_STEP = /^( {2}- id: "([\d.]+)"\n(?:.*\n)*? {4}points: .*\n)(?: {4}hours: .*\n)?/gm
 
 /** Returns the text of the lab's `lab.yaml` with today's estimates, rounded to half an hour. */
-export function fillHours(yaml: string, root: string, lab: Lab, guideText: string, tasks: readonly Task[]): string {
+export function fillHours(
+  yaml: string,
+  root: string,
+  lab: Lab,
+  pages: readonly LabPage[],
+  tasks: readonly Task[],
+): string {
   const read = (path: string) => readFileSync(join(root, 'labs', lab.name, path), 'utf8').replaceAll('\r\n', '\n')
   const solutionOf = readSolution(root, lab.name, tasks)
-  const sections = guideText.split(/^(?=## |<!-- end of core -->)/m)
   const estimate = (step: Step) => {
     const { parts, helpers } = solutionOf(step.id)
     const code = [...parts, ...helpers].map(({ text }) => text).join('\n')
-    const guide = sections.find((section) => section.startsWith(`## ${step.id} `)) ?? ''
+    const [guide = ''] = pages.find(({ id }) => id === step.id)?.markdown.split('<!-- end of core -->') ?? []
     const own = tasks.filter((task) => task.step === step.id)
     const rules = step.tests.flatMap((path) => rulesOf(read(path))).filter((rule) => !isAboutChores(rule, own))
     return (

@@ -119,10 +119,11 @@ describe('the kit for a class', () => {
       'labs/epilogue.figures.json',
       'labs/running/probes.runs.json',
       'labs/03-scheduler/README.figures.json',
+      'labs/03-scheduler/guide/01-scheduling-queue.md',
     ]
     for (const each of [files, workshopFiles(root)]) expect(wanted.filter((path) => !each.has(path))).toEqual([])
     expect(files.get('labs/questions.md')).toContain('[Why is my pod pending?](03-scheduler/')
-    expect(files.get('labs/03-scheduler/README.md')).not.toContain('```ts solution')
+    expect(String(files.get('labs/03-scheduler/guide/01-scheduling-queue.md'))).not.toContain('```ts solution')
   })
 
   it('names the version of the kit, so that the checker knows its hand-ins', () => {

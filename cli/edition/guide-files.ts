@@ -3,19 +3,20 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
+import { markdownFilesOf } from '#course/guides/guide-files.ts'
 import { withPathLinks } from '#course/guides/path-links.ts'
 import { picturesOf } from '#course/guides/pictures.ts'
-import { markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
+import { readingPath } from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { recordingFile } from '#course/switches/blocks.ts'
 
-const LINKS_TO_SOLUTION = /^Our solution: (?:.+\n)+\n/gm
+const LINKS_TO_SOLUTION = /^Our solution: (?:.+\n)+\n?/gm
 
 /** The Markdown files of the book, with their figures and pictures. @param labs the names of their folders */
 export function bookFiles(root: string, labs: readonly string[]): string[] {
   const exists = (path: string) => existsSync(join(root, path))
   const texts = [...AROUND_LABS, ...labs.flatMap((name) => markdownFilesOf(root, name))].filter(exists)
-  const runs = [...texts.map(figuresFile), ...texts.map(recordingFile)].filter(exists)
+  const runs = [...new Set(texts.map(figuresFile)), ...texts.map(recordingFile)].filter(exists)
   return [...texts, ...runs, ...texts.flatMap((text) => picturesOf(root, text))]
 }
 
@@ -26,7 +27,7 @@ export function guideFiles(root: string, offered: readonly Lab[]): Map<string, s
   const read = (path: string) => withoutSolutions(readFileSync(join(root, path), 'utf8'))
   // The reading path of an edition leads only through its own labs.
   const stops = readingPath(root, offered)
-  return new Map(paths.map((path) => [path, withPathLinks(path, stops, read)]))
+  return new Map(paths.map((path) => [path, withPathLinks(read(path), path, stops)]))
 }
 
 export function withoutSolutions(guide: string): string {

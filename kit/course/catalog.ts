@@ -32,6 +32,8 @@ export interface Step {
   /** Under `labs/NN`. */
   readonly tests: readonly string[]
   readonly hints: readonly PartHints[]
+  /** Its page in the lab's guide, from the repository's root. A teacher's own step may have none. */
+  readonly guide?: string | undefined
 }
 
 export interface PartHints {
@@ -80,6 +82,7 @@ export interface FirstTask {
 
 /** A sync program's copy, such as `03-scheduler 2`, is no lab. */
 export const LAB_FOLDER = /^\d\d-[\w-]+$/
+const STEP_PAGE = /^\d+-[\p{L}\p{M}\w-]+\.md$/u
 
 const MAX_REMEMBERED_LENGTH = 200_000
 /** One command may read the catalog many times, and parsing takes most of that time. */
@@ -90,11 +93,24 @@ export function readCatalog(root = repositoryRoot): Lab[] {
   return readdirSync(join(root, 'labs'))
     .filter((name) => LAB_FOLDER.test(name) && existsSync(join(root, 'labs', name, 'lab.yaml')))
     .sort()
-    .map((name) => parseLab(name, readFileSync(join(root, 'labs', name, 'lab.yaml'), 'utf8')))
+    .map((name) => parseLab(name, readFileSync(join(root, 'labs', name, 'lab.yaml'), 'utf8'), stepPagesOf(root, name)))
 }
 
-/** @param name the lab's folder, `03-scheduler` */
-export function parseLab(name: string, yaml: string): Lab {
+/** The paths of a lab's step pages, by the ids of their steps: `guide/02-….md` in lab 3 belongs to step 3.2. */
+export function stepPagesOf(root: string, name: string): Map<string, string> {
+  const folder = `labs/${name}/guide`
+  const files = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : []
+  const pages = files.filter((file) => STEP_PAGE.test(file)).sort()
+  return new Map(
+    pages.map((file) => [`${Number.parseInt(name, 10)}.${Number.parseInt(file, 10)}`, `${folder}/${file}`]),
+  )
+}
+
+/**
+ * @param name the lab's folder, `03-scheduler`
+ * @param pages as `stepPagesOf` returns them
+ */
+export function parseLab(name: string, yaml: string, pages: ReadonlyMap<string, string> = new Map()): Lab {
   const wrong = (what: string) => new Error(`labs/${name}/lab.yaml: ${what}`)
   let parsed: unknown
   try {
@@ -133,6 +149,7 @@ export function parseLab(name: string, yaml: string): Lab {
       order: step.order === undefined ? undefined : strings('order'),
       tests: strings('tests'),
       hints: parseHints(step.hints, (what) => wrong(`step ${id}: ${what}`)),
+      guide: pages.get(id),
     }
   })
   return { number, name, title: raw.title, steps, core: parseCore(raw.core, steps, wrong) }
@@ -215,10 +232,14 @@ export function shortPath(labs: readonly Lab[]): Step[] {
   return steps.toSorted((a, b) => Number(a.star) - Number(b.star))
 }
 
-/** The step's part of the guide, as a link that GitHub understands: `labs/03-scheduler/README.md#33-resources`. */
+/** Where the step's guide is, as a link that GitHub understands: its page, or else its section of the front page. */
 export function guideSection(lab: Lab, step: Step): string {
-  const heading = `${step.id} ${step.title}${step.star ? ' ★' : ''}`
-  return `labs/${lab.name}/README.md#${gitHubAnchorOf(heading)}`
+  return step.guide ?? `labs/${lab.name}/README.md#${gitHubAnchorOf(headingOf(step))}`
+}
+
+/** "3.10 Preemption ★" */
+export function headingOf({ id, title, star }: Step): string {
+  return `${id} ${title}${star ? ' ★' : ''}`
 }
 
 /** The anchor that GitHub gives a heading. Unlike the site, GitHub keeps the space before a final star as a hyphen. */

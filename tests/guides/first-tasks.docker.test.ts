@@ -12,7 +12,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { $ } from 'zx'
 import { outsideOfTests } from '#authoring/gate/command-line.ts'
 import { type Lab, readCatalog } from '#course/catalog.ts'
-import { guideOf } from '#course/guides/reading-path.ts'
+import { coreSteps } from '#course/core.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -84,8 +84,8 @@ describeWith(['docker', 'kubectl'], 'the first task', () => {
 
 /** The blocks of one language under a numbered point of the first task. */
 function blocksOf(lab: Lab, point: number, language: string): string[] {
-  const opening = read(guideOf(lab))
-    .split(/^### /m)
+  const opening = read(coreSteps(lab)[0]!.guide!)
+    .split(/^## /m)
     .find((section) => section.startsWith('Your first task'))!
   const text = opening.split(/^\*\*\d\. /m)[point]!
   return [...text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\`$`, 'gms'))].map(([, code]) => code!)

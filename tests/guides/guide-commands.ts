@@ -10,9 +10,11 @@
  */
 
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { readdirSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { experimentOf, readLabPages, readPage } from '#course/guides/guide-files.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
@@ -209,23 +211,26 @@ function ownCluster(command: string, name: string): string {
 }
 
 function commandBlocks(lab: number): Block[] {
-  const folder = readdirSync(join(repositoryRoot, 'labs')).find((name) => name.startsWith(`0${lab}-`))!
-  const guide = readFileSync(join(repositoryRoot, 'labs', folder, 'README.md'), 'utf8')
-  // first-tasks.docker.test.ts follows a first task, whose cluster the reader stops at its end.
-  const [beginning = '', ...steps] = guide.replace(/^### Your first task.*?(?=^### )/ms, '').split(/^## (?=\d+\.\d+ )/m)
-  return steps.flatMap((step) =>
-    [...step.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
+  const guide = readCatalog().find(({ number }) => number === lab)!
+  const [front, ...pages] = readLabPages(repositoryRoot, guide)
+  const beginning = front!.markdown
+  const experiment = readPage(repositoryRoot, experimentOf(guide)).replace(/^# /m, '\n## ')
+  return pages.flatMap(({ id, markdown }) => {
+    // first-tasks.docker.test.ts follows a first task, whose cluster the reader stops at its end.
+    const step =
+      markdown.replace(/^## Your first task.*?(?=^## )/ms, '') + (id === guide.core.steps.at(-1) ? experiment : '')
+    return [...step.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)
-      const part = above.slice(above.lastIndexOf('\n### ') + 5).split(/[\n:]/)[0]!
+      const part = above.slice(above.lastIndexOf('\n## ') + 4).split(/[\n:]/)[0]!
       if (!TYPED_PARTS.includes(part) || !['', 'sh'].includes(language!)) return []
       const commands = splitCommands(text!.replaceAll(`\n${indent}`, '\n').trim())
       const cluster = lastStart(above) ?? lastStart(beginning)
       // An experiment first removes the book's cluster, and starts it with its second command.
       const needsCluster =
         /(^|\$\(|\| )(kubectl|docker|npm run cluster|etcdctl) /m.test(text!) && !commands.slice(0, 2).some(lastStart)
-      return [{ place: `${step.split(' ')[0]} ${part}`, commands, cluster: needsCluster ? cluster : undefined }]
-    }),
-  )
+      return [{ place: `${id} ${part}`, commands, cluster: needsCluster ? cluster : undefined }]
+    })
+  })
 }
 
 /** A watch ends its block, because the reader has to press Ctrl-C. The next block needs the same pods. */

@@ -5,9 +5,9 @@
  * @module-tag slow
  */
 
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { type LabPage, readLabPages } from '#course/guides/guide-files.ts'
 import { REGISTRY } from '#course/registry.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createCluster } from '#simulation/cluster.ts'
@@ -36,10 +36,9 @@ const LAST_WATCH_MS = 20_000
 const isForPage = ({ step }: { step: string }) => !step.endsWith('Experiment')
 
 const files = exampleFiles()
-const labs = readdirSync(join(repositoryRoot, 'labs')).filter((name) => /^\d/.test(name))
-const guides = labs.map((lab) => ({
-  lab,
-  blocks: blocksOf(readFileSync(join(repositoryRoot, 'labs', lab, 'README.md'), 'utf8')).filter(isForPage),
+const guides = readCatalog().map((lab) => ({
+  lab: lab.name,
+  blocks: readLabPages(repositoryRoot, lab).flatMap(blocksOf).filter(isForPage),
 }))
 const canRun = ({ script }: { script: string }) => whyNotRunnable(script, Object.keys(files)) === undefined
 
@@ -83,13 +82,11 @@ describe.each(guides.filter(({ blocks }) => blocks.length > 0))('$lab', ({ block
   })
 })
 
-function blocksOf(guide: string): { step: string; script: string }[] {
-  return guide.split(/^## /m).flatMap((section) =>
-    [...section.matchAll(/^ *```(.*)\n([\s\S]*?)^ *```$/gm)]
-      .filter(([, language, text]) => /^(sh)?$/.test(language!) && text!.includes('kubectl '))
-      .map(({ 2: text, index }) => ({
-        step: `${section.split(/\s/)[0]} ${section.slice(0, index).split('\n### ').at(-1)!.split(/[\n:]/)[0]}`,
-        script: scriptOf(text!),
-      })),
-  )
+function blocksOf({ id, markdown }: LabPage): { step: string; script: string }[] {
+  return [...markdown.matchAll(/^ *```(.*)\n([\s\S]*?)^ *```$/gm)]
+    .filter(([, language, text]) => /^(sh)?$/.test(language!) && text!.includes('kubectl '))
+    .map(({ 2: text, index }) => ({
+      step: `${id} ${markdown.slice(0, index).split('\n## ').at(-1)!.split(/[\n:]/)[0]}`,
+      script: scriptOf(text!),
+    }))
 }

@@ -7,7 +7,7 @@
  */
 
 const MARKED = /^<!-- aside: (.+) -->$([\s\S]*?)^<!-- \/aside -->$/gm
-const MARKED_SECTION = /^(### .+)\n\n<!-- aside -->$([\s\S]*?)^<!-- \/aside -->$/gm
+const MARKED_SECTION = /^(##+ .+)\n\n<!-- aside -->$([\s\S]*?)^<!-- \/aside -->$/gm
 const FOLDED = /^<details class="aside">[\s\S]*?^<\/details>$/gm
 
 export function withAsidesFolded(guide: string): string {

@@ -4,9 +4,9 @@ import { EPILOGUE, INDEX, LAST_PART_FILES, PROLOGUE } from './reading-path.ts'
 /** The group is the figure's name, such as "4.3 obvious". */
 export const FIGURE_BLOCK = /<!-- figure: (.+?) -->\n[\s\S]*?<!-- \/figure -->/g
 
-/** The file beside a guide that has the recorded runs of its figures, by name. */
+/** The file that has the recorded runs of a page's figures, by name. A lab's steps share that of its front page. */
 export function figuresFile(guide: string): string {
-  return guide.replace(/\.md$/, '.figures.json')
+  return guide.replace(/\/guide\/[^/]+$/, '/README.md').replace(/\.md$/, '.figures.json')
 }
 
 /** The prologue, the last part, the epilogue and the index. */

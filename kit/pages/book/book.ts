@@ -3,14 +3,11 @@
  * writing the step, and `read-4.3.html` for reading it.
  */
 import { existsSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { withAsidesFolded, withoutAsides } from '#course/guides/asides.ts'
 import type { BookChapter } from '#course/guides/book-chapters.ts'
 import {
-  EXPERIMENT,
-  experimentIn,
-  guideOf,
   INDEX,
   LAST_PART,
   LAST_PART_FILES,
@@ -19,7 +16,7 @@ import {
   titleOf,
   withoutBuilderParts,
 } from '#course/guides/reading-path.ts'
-import { type GuidePage, readMarkdown } from '../markdown/guide-pages.ts'
+import { type GuidePage, isOfLab, readMarkdown } from '../markdown/guide-pages.ts'
 
 export interface BookPage extends GuidePage, Omit<BookChapter, 'id' | 'question'> {
   /** The time to read it, with its answers but without its asides. */
@@ -49,16 +46,8 @@ const SWITCHES = /^<figure class="switches.*/gm
 const TAG_OR_ADDRESS = /<[!/a-z][^<>\n]*>|\]\([^()\s]*\)/g
 
 export function readBook(root: string, labs: readonly Lab[], guides: readonly GuidePage[]): Book {
-  const stops = readingPath(root, labs)
-  const hasExperimentStop = (guide: string) =>
-    stops.some(({ shows, source }) => shows === 'experiment' && source === guide)
-  const twins = guides
-    .filter(({ source }) => labs.some((lab) => guideOf(lab) === source))
-    .map((page) =>
-      hasExperimentStop(page.source) ? { ...page, markdown: page.markdown.replace(EXPERIMENT, '') } : page,
-    )
-    .map(twinOf)
-  const pages = stops.map((stop) => pageOfStop(root, stop, twins))
+  const twins = guides.filter((page) => labs.some((lab) => isOfLab(page, lab))).map(twinOf)
+  const pages = readingPath(root, labs).map((stop) => pageOfStop(root, stop, twins))
   return {
     stops: pages,
     path: pages.filter(({ isInDepth }) => !isInDepth),
@@ -91,10 +80,10 @@ function pageOfStop(root: string, stop: Stop, twins: readonly BookPage[]): BookP
   const file = readingPage(stop.id)
   const twin = twins.find((page) => page.file === file)
   if (twin) return { ...stop, ...twin }
-  const text = readMarkdown(root, stop.source)
-  const markdown = stop.shows === 'experiment' ? experimentIn(text) : withoutBuilderParts(text)
+  const markdown = withoutBuilderParts(readMarkdown(root, stop.source))
   const title = titleOf(markdown)
-  const ofSameLab = twins.find(({ source }) => posix.dirname(source) === posix.dirname(stop.source))
+  const folderOf = (source: string) => source.split('/')[1]
+  const ofSameLab = twins.find(({ source }) => folderOf(source) === folderOf(stop.source))
   const chapter = LAST_PART_FILES.includes(stop.source) ? LAST_PART.title : (ofSameLab?.chapter ?? title)
   return { ...stop, file, title, chapter, markdown, minutes: minutesOf(markdown) }
 }

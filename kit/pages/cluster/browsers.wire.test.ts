@@ -21,7 +21,10 @@ import { builtSite } from '#tests/testing/built-site.ts'
 import { editorIn } from '#tests/testing/editor-in-browser.ts'
 
 /** The block of lab 4 in which a pod loses its label, and leaves its ReplicaSet. */
-const GUIDE = readFileSync(join(repositoryRoot, 'labs/04-controllers/README.md'), 'utf8')
+const GUIDE = readFileSync(
+  join(repositoryRoot, 'labs/04-controllers/guide/03-replicaset-and-replicationcontroller.md'),
+  'utf8',
+)
 const BLOCK = GUIDE.split('```').find((block) => block.includes('kubectl label $(kubectl get pod'))!
 const COMMANDS = BLOCK.split('\n').filter((line) => line.startsWith('kubectl'))
 

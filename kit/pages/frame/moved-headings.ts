@@ -74,7 +74,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'kit.html#testing': 'kit.html',
   'kit.html#verification': 'kit.html#tests',
   'kit.html#workshop': 'kit.html#cli',
-  'lab-3.7.html#your-scheduler-in-a-cluster': 'lab-3.7.html#experiment-close-the-nodes-and-open-them-again',
+  'lab-3.7.html#your-scheduler-in-a-cluster': 'read-3-experiment.html',
   'lab-5.1.html#what-the-tests-expect': 'lab-5.4.html#what-the-tests-expect',
   'lab-3.1.html#what-the-tests-expect': 'lab-3.3.html#what-the-tests-expect',
   'lab-4.1.html#what-the-tests-expect': 'lab-4.3.html#what-the-tests-expect',
@@ -87,12 +87,6 @@ const MOVED: Readonly<Record<string, string>> = {
   'labs.html#what-was-green-stays-green': 'upgrading.html',
   'labs.html#working-on-the-labs': 'labs.html',
   'labs.html#writing-a-step': 'kit.html',
-  'read-1.9.html#experiment-kill-the-leader': 'read-1-experiment.html',
-  'read-all.html#read-1.9-experiment-kill-the-leader': 'read-all.html#read-1-experiment',
-  'read-5.5.html#experiment-kill-the-shops-container': 'read-5-experiment.html',
-  'read-all.html#read-5.5-experiment-kill-the-shops-container': 'read-all.html#read-5-experiment',
-  'read-6.6.html#experiment-thirty-visits-to-the-shop': 'read-6-experiment.html',
-  'read-all.html#read-6.6-experiment-thirty-visits-to-the-shop': 'read-all.html#read-6-experiment',
   'read-all.html#read-epilogue-experiment-a-release-that-loses-requests':
     'read-all.html#read-releases-experiment-a-release-that-loses-requests',
   'read-all.html#read-epilogue-how-a-rolling-update-works': 'read-all.html#read-releases-how-a-rolling-update-works',
@@ -150,6 +144,10 @@ export function movedAddress(address: string): string | undefined {
   const lab = /^(lab-\d)\.\d+\.html#the-end-of-the-core$/.exec(address)?.[1]
   if (lab) return `${lab}-end.html`
   if (Object.hasOwn(MOVED, address)) return MOVED[address]
+  const experiment = /^(?:lab-|read-|read-all\.html#read-)(1\.9|2\.9|3\.7|4\.6|5\.5|6\.6)(?:\.html#|-)experiment-/
+  const closed = experiment.exec(address)?.[1]?.[0]
+  if (closed)
+    return address.startsWith('read-all') ? `read-all.html#read-${closed}-experiment` : `read-${closed}-experiment.html`
   const [file = '', anchor] = address.split('#')
   const place = MOVED_PAGES.get(file)
   return place && anchor ? `${fileOf(place)}#${anchor}` : place

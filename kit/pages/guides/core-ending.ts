@@ -2,8 +2,9 @@
  * The page that ends a lab's core: what the learner has built, its place in the cluster, the experiment, and the way on.
  * `site/page/progress.ts` fills in how far they are.
  */
-import { anchorOf, type Lab } from '#course/catalog.ts'
+import type { Lab } from '#course/catalog.ts'
 import { coreSteps, labAfter, startCommand } from '#course/core.ts'
+import { type Book, readingPage } from '../book/book.ts'
 import type { LabContent } from '../course-data/lab-data.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { FramedPage, ListedPage } from '../frame/page-frame.ts'
@@ -18,6 +19,7 @@ export function coreEnding(
   { lab, tasks }: LabContent,
   labs: readonly Lab[],
   lastStep: GuidePage,
+  book: Book,
 ): FramedPage & ListedPage {
   const title = `The end of the core of lab ${lab.number}`
   const steps = coreSteps(lab)
@@ -39,7 +41,7 @@ it in a real cluster, and <a href="own-code.html">loads each file that you save<
 It needs kubectl, and either Docker or the flag <code>--runtime fake</code>, which simulates the containers.
 Type all other commands in a second terminal, after the line with <code>KUBECONFIG</code> that the start prints.</p>
 <p>${escapeHtml(lab.core.edit ?? '').replace(/`([^`]+)`/g, '<code>$1</code>')}</p>
-<p>${linkToExperiment(lastStep)}</p>
+<p>${linkToExperiment(lab, book)}</p>
 <h2>Your steps <span class="count"></span></h2>
 ${stepLists(lab)}
 <p>${onward}</p>
@@ -47,9 +49,9 @@ ${stepLists(lab)}
   return { file: endingPage(lab), title, chapter: lastStep.chapter, html }
 }
 
-function linkToExperiment({ file, markdown }: GuidePage): string {
-  const heading = /^### (Experiment: .+)$/m.exec(markdown)?.[1]
-  return heading ? `Then try this: <a href="${file}#${anchorOf(heading)}">${escapeHtml(heading)}</a>.` : ''
+function linkToExperiment({ number }: Lab, { stops }: Book): string {
+  const page = stops.find(({ file }) => file === readingPage(`${number}-experiment`))
+  return page ? `Then try this: <a href="${page.file}">${escapeHtml(page.title)}</a>.` : ''
 }
 
 /** The labs as the two halves of a cluster. Those with a finished core are marked. */

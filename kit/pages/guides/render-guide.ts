@@ -22,11 +22,11 @@ export interface RenderedGuide {
 export type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
 
 /** The commands of other pages are about a cluster on the reader's machine. */
-const RUNS_IN_PAGE = /^labs\/\d.*\/README\.md$/
+const RUNS_IN_PAGE = /^labs\/\d[^/]*\/(README|guide\/.*)\.md$/
 /** Under these headings, a guide's commands run on a cluster with the learner's code. */
 const ABOUT_OWN_CODE = /^(Your first task: .*|Check your work|Your .* in a cluster)$/
-/** An experiment is for a real cluster, so its commands stay as they are written. It is the last section of its step. */
-const EXPERIMENT = /^### Experiment: .*\n/m
+/** Under these headings, the commands are for a real cluster, so they stay as they are written. */
+const FOR_REAL_CLUSTER = /^Experiment: /
 
 /**
  * @param pages all pages of the site, for the links between them
@@ -47,30 +47,30 @@ export function createRenderer(
     const step = /^lab-(\d+\.\d+)\.html$/.exec(page.file)?.[1]
     // Only the book has curly quotation marks. Its dashes and dots stay as they are written.
     markdown.set({ typographer: isReadingPage(page.file) }).disable('replacements')
-    const parse = (text: string) => markdown.parse(text, {}).filter((token) => !isComment(token))
-    const end = EXPERIMENT.exec(page.markdown)?.index ?? page.markdown.length
-    const text = page.markdown.slice(0, end)
-    const body = parse(isLab ? withoutShellPhrases(text, step) : text)
-    const experiment = parse(page.markdown.slice(end).replace(EXPERIMENT, (line) => `${line}\n${kitNote(addresses)}\n`))
-    const tokens = [...body, ...experiment]
+    const noted = page.markdown.replace(/^#+ Experiment: .*\n/m, (line) => `${line}\n${kitNote(addresses)}\n`)
+    const tokens = markdown
+      .parse(isLab ? withoutShellPhrases(noted, step) : noted, {})
+      .filter((token) => !isComment(token))
+    const headings = headingsAbove(tokens)
 
     markdown.renderer.rules.fence = (_tokens, at) => {
       const { content, info } = tokens[at]!
       const language = info.split(' ')[0]!
       if (language === 'diagram') return renderDiagram(content)
-      if (!RUNS_IN_PAGE.test(page.source) || at >= body.length) return codeBlock(content, language)
-      const heading = tokens.findLast((_, index) => index < at && tokens[index - 1]?.type === 'heading_open')
-      const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading?.content ?? '')
+      const heading = headings[at]!
+      if (!RUNS_IN_PAGE.test(page.source) || FOR_REAL_CLUSTER.test(heading)) return codeBlock(content, language)
+      const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading)
       return renderBlock({ text: content, language, isMine }, { files: terminalFiles, addresses })
     }
-    // A step is a part of a lab's guide, and a page of its own here.
+    // A teacher's own step may be a section of the lab's front page.
     nameHeadings(tokens, /^#(#*) /.exec(page.markdown)?.[1]?.length ?? 0)
     if (page.question) tokens[1] = markdown.parseInline(page.question, {})[0]!
     linkPages(tokens, page, pages, hasPuzzles)
     const sections = page.source === INDEX.source ? sectionsOfIndex(tokens, page, pages) : sectionsOf(tokens, page)
     if (links) linkCode(tokens, links)
     if (isGuide) {
-      replaceCommands(body, step, kitNote(addresses))
+      const forPage = tokens.filter((_, at) => !FOR_REAL_CLUSTER.test(headings[at]!))
+      replaceCommands(forPage, step, kitNote(addresses))
       linkMentions(tokens, page, pages, terms)
     }
     // An empty corner of a table is no header: a screen reader would announce nothing for its column.
@@ -82,6 +82,15 @@ export function createRenderer(
 /** A reader can copy the address of a section from its heading. */
 function withLinkedHeadings(html: string, file: string): string {
   return html.replace(/(<h[23] id="([^"]+)">)(.*?)(?=<\/h[23]>)/g, `$1<a class="heading-link" href="${file}#$2">$3</a>`)
+}
+
+/** For each token, the text of the heading under which it stands. */
+function headingsAbove(tokens: readonly Token[]): string[] {
+  let heading = ''
+  return tokens.map(({ type }, at) => {
+    if (type === 'heading_open') heading = tokens[at + 1]!.content
+    return heading
+  })
 }
 
 function nameHeadings(tokens: readonly Token[], levelsUp: number): void {

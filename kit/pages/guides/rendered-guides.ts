@@ -1,7 +1,6 @@
 /** Renders all pages that come from Markdown: the documents, the labs' pages, and their twins in the book. */
 import { setImmediate as yieldToTimers } from 'node:timers/promises'
 import { isInCore } from '#course/core.ts'
-import { guideOf } from '#course/guides/reading-path.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { type Book, isReadingPage } from '../book/book.ts'
 import { bookPages } from '../book/book-pages.ts'
@@ -14,7 +13,7 @@ import { type SourcePlace, sourceAddress } from '../course-data/source-address.t
 import { type FramedPage, type ListedPage, neighbours } from '../frame/page-frame.ts'
 import { linkIncidents } from '../incidents/incident-pages.ts'
 import { createLinkFinder } from '../markdown/code-links.ts'
-import type { GuidePage } from '../markdown/guide-pages.ts'
+import { type GuidePage, isOfLab } from '../markdown/guide-pages.ts'
 import { type Section, withoutParagraphsOf } from '../search/sections.ts'
 import { coreEnding } from './core-ending.ts'
 import type { CodeLinks } from './guide-links.ts'
@@ -70,17 +69,17 @@ export async function renderGuides(guides: Guides, render: Renderer): Promise<Re
 
 /** The documents and the labs' pages. The last step of a core is followed by its ending, which leads to the next lab. */
 function withNeighbours(
-  { pages, labs, chapters }: Guides,
+  { pages, book, labs, chapters }: Guides,
   texts: ReadonlyMap<string, string>,
 ): RenderedGuides['listed'] {
   const catalog = labs.map(({ lab }) => lab)
   const tour = pages.flatMap((page) => {
     const ended = labs.find(({ lab }) => page.file === `lab-${lab.core.steps.at(-1)}.html`)
-    return ended ? [page, coreEnding(ended, catalog, page)] : [page]
+    return ended ? [page, coreEnding(ended, catalog, page, book)] : [page]
   })
   return tour.map((page) => {
     if ('html' in page) return page
-    const lab = catalog.find((each) => guideOf(each) === page.source)
+    const lab = catalog.find((each) => isOfLab(page, each))
     const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
     const text = texts.get(page.file)!
     const article = lab ? withLabParts(text, page.file, { lab, labs: catalog, chapters }) : text
@@ -100,7 +99,7 @@ function withNeighbours(
 function createCodeLinks({ root, labs, sources }: Guides): (page: GuidePage) => CodeLinks | undefined {
   const finders = new Map(labs.map((data) => [data, createLinkFinder(sources, data)]))
   return ({ file, source }) => {
-    const data = labs.find(({ lab }) => source.startsWith(`labs/${lab.name}/`))
+    const data = labs.find(({ lab }) => isOfLab({ source }, lab))
     if (!data) return undefined
     const { lab, stubs, hasSolutions } = data
     const step = lab.steps.find(({ id }) => file.endsWith(`-${id}.html`))

@@ -7,8 +7,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type MarkdownIt from 'markdown-it'
 import { anchorOf, type Lab, readCatalog } from '#course/catalog.ts'
-import { inLearningOrder } from '#course/core.ts'
 import { filesAsNames } from '#course/guides/file-links.ts'
+import { readLabPages } from '#course/guides/guide-files.ts'
 import { withoutPathLinks } from '#course/guides/path-links.ts'
 import { replacePictures } from '#course/guides/pictures.ts'
 import { titleOf } from '#course/guides/reading-path.ts'
@@ -26,7 +26,6 @@ export interface GuidePage {
   readonly chapter: string
   /** The Markdown file, relative to the repository's root. */
   readonly source: string
-  /** The part of this file that the page shows. */
   readonly markdown: string
 }
 
@@ -80,16 +79,9 @@ export function readGuidePages(root: string): GuidePage[] {
     )
   return [
     ...documents(BEFORE_LABS),
-    ...readCatalog(root).flatMap(({ number, name }) => labPages(root, number, `labs/${name}/README.md`)),
+    ...readCatalog(root).flatMap((lab) => labPages(root, lab)),
     ...documents(AFTER_LABS),
   ]
-}
-
-/** The same pages, with the steps of each lab in the order in which to do them. */
-export function withCoresFirst(pages: readonly GuidePage[], labs: readonly Lab[]): GuidePage[] {
-  const files = labs.flatMap(inLearningOrder).map(({ id }) => `lab-${id}.html`)
-  const steps = files.flatMap((file) => pages.filter((page) => page.file === file))
-  return pages.map((page) => (files.includes(page.file) ? steps.shift()! : page))
 }
 
 /** The text of a guide, with its figures, its pictures and its names of files as the site needs them. */
@@ -124,18 +116,23 @@ function withLinkedSolutions(root: string, markdown: string): string {
   return [page, ...sections].join('\n')
 }
 
-/** The first page has all that stands before the first step. */
-function labPages(root: string, number: number, source: string): GuidePage[] {
-  const sections = readMarkdown(root, source)
-    .replace(ABOUT_CORE, '')
-    .split(/^(?=## )/m)
-  const firstStep = sections.findIndex((section) => section.startsWith(`## ${number}.`))
-  const introduction = sections.slice(0, firstStep).join('')
-  const chapter = titleOf(introduction)
-  const steps = sections.slice(firstStep).map((markdown) => {
-    const title = titleOf(markdown)
-    const [word = ''] = title.split(' ')
-    return { file: `lab-${/^\d/.test(word) ? word : `${number}-questions`}.html`, title, chapter, source, markdown }
-  })
-  return [{ file: `lab-${number}.html`, title: chapter, chapter, source, markdown: introduction }, ...steps]
+function labPages(root: string, lab: Lab): GuidePage[] {
+  const pages = readLabPages(root, lab, (source) => readMarkdown(root, source).replace(ABOUT_CORE, ''))
+  const chapter = pages[0]?.id === `${lab.number}.0` ? titleOf(pages[0].markdown) : `Lab ${lab.number}: ${lab.title}`
+  return pages.map(({ id, source, markdown }) => ({
+    file: labPage(id),
+    title: titleOf(markdown),
+    chapter,
+    source,
+    markdown,
+  }))
+}
+
+/** @param id of a page of a lab's guide */
+export function labPage(id: string): string {
+  return `lab-${id.replace(/\.0$/, '')}.html`
+}
+
+export function isOfLab({ source }: Pick<GuidePage, 'source'>, { name }: Lab): boolean {
+  return source.startsWith(`labs/${name}/`)
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { figuresFile } from '#course/guides/figure-blocks.ts'
-import { guideOf } from '#course/guides/reading-path.ts'
+import { frontPageOf } from '#course/guides/guide-files.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { dedent } from '#course/stubs/guide-includes.ts'
 import { parseYaml } from '#kit/yaml.ts'
@@ -33,7 +33,7 @@ export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] 
     const steps = lab.steps.filter(({ id }) => existsSync(join(root, fileOf(id))))
     if (steps.length === 0) return []
     const mutants = read(`authoring/mutants/${lab.name}.yaml`) as MutantEntry[]
-    const figures = JSON.parse(readFileSync(join(root, figuresFile(guideOf(lab))), 'utf8'))
+    const figures = JSON.parse(readFileSync(join(root, figuresFile(frontPageOf(lab))), 'utf8'))
     return steps.map((step) => {
       const { call, secondDesign, wrong, ...texts } = read(fileOf(step.id)) as PuzzleFile
       const mutant = mutants.find((each) => each.step === step.id && each.demo)!

@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { courseSteps, type Lab, type Step } from '#course/catalog.ts'
+import { readGuide } from '#course/guides/guide-files.ts'
 import { readExports } from '#course/migrate/homes.ts'
 import { type DemoScript, type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
 import { neededImports } from '#course/stubs/missing-imports.ts'
@@ -148,10 +149,7 @@ function testModules(root: string, collector: Collector, { lab, demos, stubs }: 
   const tests = steps.flatMap((step) => step.tests.map((test) => `labs/${lab.name}/${test}`))
   const modules = steps.map(({ id }) => demos[id]).flatMap((demo) => (demo && 'module' in demo ? [demo.module] : []))
   const texts = steps.flatMap(({ files }) => files.map((file) => stubs[`labs/${lab.name}/src/${file}`]))
-  const guide = readFileSync(join(root, 'labs', lab.name, 'README.md'), 'utf8').split(/^(?=## )/m)
-  const tasks = steps.flatMap(
-    ({ id }) => guide.find((section) => section.startsWith(`## ${id} `))?.match(/^>.*/gm) ?? [],
-  )
+  const tasks = steps.flatMap((step) => readGuide(root, lab, step).match(/^>.*/gm) ?? [])
   const hints = JSON.stringify(steps.map((step) => step.hints))
   const named = ([...texts, ...tasks, hints].join('\n').match(/#(kit|\w+\/given)\/[\w/-]+\.ts/g) ?? []).map(
     (specifier) => specifier.replace('#kit/', 'kit/core/').replace(/^#\w+/, `labs/${lab.name}`),

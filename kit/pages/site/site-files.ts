@@ -26,7 +26,7 @@ import { frontPage } from '../home/front-page.ts'
 import { frontPuzzle } from '../home/front-puzzle.ts'
 import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
-import { readGuidePages, withCoresFirst } from '../markdown/guide-pages.ts'
+import { readGuidePages } from '../markdown/guide-pages.ts'
 import { withPuzzle } from '../puzzle/chapter-puzzle.ts'
 import { puzzleScripts, switchPuzzleScripts } from '../puzzle/puzzle-scripts.ts'
 import { readPuzzles } from '../puzzle/read-puzzles.ts'
@@ -57,7 +57,7 @@ function movedPage(place: string): string {
 
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const catalog = readCatalog(root)
-  const pages = withCoresFirst(readGuidePages(root), catalog)
+  const pages = readGuidePages(root)
   const book = readBook(root, catalog, pages)
   const addresses = readAddresses(root)
   const puzzles = readPuzzles(root, catalog)

@@ -111,7 +111,9 @@ function createScreen(line: ProgressLine, brief: (room: Room) => string[]): (lin
   }
 }
 
+/** Only a teacher's own step can be a section of the lab's front page. */
 function findGuideLine(root: string, { lab, step }: StepOutcome): number | undefined {
+  if (step.guide) return undefined
   const guide = join(root, 'labs', lab.name, 'README.md')
   const lines = existsSync(guide) ? readFileSync(guide, 'utf8').split('\n') : []
   const index = lines.findIndex((text) => text.startsWith(`## ${step.id} `))
