@@ -75,11 +75,6 @@ const MOVED: Readonly<Record<string, string>> = {
   'kit.html#verification': 'kit.html#tests',
   'kit.html#workshop': 'kit.html#cli',
   'lab-3.7.html#your-scheduler-in-a-cluster': 'read-3-experiment.html',
-  'lab-5.1.html#what-the-tests-expect': 'lab-5.4.html#what-the-tests-expect',
-  'lab-3.1.html#what-the-tests-expect': 'lab-3.3.html#what-the-tests-expect',
-  'lab-4.1.html#what-the-tests-expect': 'lab-4.3.html#what-the-tests-expect',
-  'lab-4.2.html#what-the-tests-expect': 'lab-4.3.html#what-the-tests-expect',
-  'lab-6.1.html#what-the-tests-expect': 'lab-6.2.html#what-the-tests-expect',
   'lab-6.html#iptables-in-three-minutes': 'lab-6.2.html#iptables-in-three-minutes',
   'labs.html#in-the-browser': 'browser.html',
   'labs.html#taking-a-new-version': 'upgrading.html',
@@ -141,6 +136,8 @@ export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
 export function movedAddress(address: string): string | undefined {
   const step = /^(lab-\d\.\d+\.html)#checkpoint$/.exec(address)?.[1]
   if (step) return `${step}#check-your-work`
+  const withRules = /^(lab-\d)\.\d+\.html#what-the-tests-expect$/.exec(address)?.[1]
+  if (withRules) return `${withRules}.html#what-the-tests-expect`
   const lab = /^(lab-\d)\.\d+\.html#the-end-of-the-core$/.exec(address)?.[1]
   if (lab) return `${lab}-end.html`
   if (Object.hasOwn(MOVED, address)) return MOVED[address]

@@ -36,11 +36,11 @@ export function withoutShellPhrases(markdown: string, step: string | undefined):
 
 /** A lab's first page tells how to begin in a shell. These paragraphs move to the end of their section, folded. */
 function withKitFolded(markdown: string): string {
-  return markdown.replace(/^## Before you begin\n[\s\S]*/m, (section) => {
+  return markdown.replace(/^## Before you begin\n(?:(?!## ).*\n)*/m, (section) => {
     const paragraphs = section.split('\n\n')
     const isAboutKit = (paragraph: string) => /`np[mx] /.test(paragraph)
     const others = paragraphs.filter((paragraph) => !isAboutKit(paragraph))
-    return [...others, KIT_FOLD, ...paragraphs.filter(isAboutKit), '</details>'].join('\n\n')
+    return [...others, KIT_FOLD, ...paragraphs.filter(isAboutKit), '</details>\n\n'].join('\n\n')
   })
 }
 
