@@ -19,7 +19,7 @@ export const RHYTHM = [
 ]
 
 /** A core step chooses the headings of its explanation. */
-const CORE_RHYTHM = RHYTHM.slice(RHYTHM.indexOf('Task'))
+const CORE_RHYTHM = ['Task', 'See it', 'What production does differently']
 
 export interface GuideWorld extends PageWorld {
   readonly lab: Lab

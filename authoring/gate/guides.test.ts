@@ -251,7 +251,7 @@ Or begin with \`npm run lesson scheduler\`.
 > **Task 3.1** — file [\`kit/simulators/random.ts\`](../../../kit/simulators/random.ts) and
 > [\`src/queue.ts\`](../src/queue.ts), symbols \`Queue.pop\`
 
-## Check your work
+## See it
 \`npm run lab 3.1\`, \`npm start -- --mine 3\`
 ## What production does differently
 

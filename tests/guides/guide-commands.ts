@@ -1,6 +1,6 @@
 /**
- * Types the commands that a guide gives under "Predict", "Check your work" and "Experiment", in order, and holds what they print
- * against the guide.
+ * Types the commands that a guide gives under "Predict", "Check your work", "More" and "Experiment", in order, and holds what
+ * they print against the guide. What a core step does in the builder's running cluster is left to core.docker.test.ts.
  *
  * Each block runs on the cluster that its step names: the last `npm start` or `npm run etcd` above it, or that of "Before you begin".
  * A command that watches ends when it has shown what it should, and the next block continues from there. A command with `&`
@@ -39,10 +39,12 @@ interface Block {
   readonly commands: readonly string[]
   /** The command that starts its cluster, or undefined if it needs none or starts it itself. */
   readonly cluster: string | undefined
+  /** A builder types it in the cluster that runs their code. */
+  readonly isInOwnCluster: boolean
 }
 
 /** Their headings may go on after a colon. */
-const TYPED_PARTS = ['Predict', 'Check your work', 'Experiment']
+const TYPED_PARTS = ['Predict', 'Check your work', 'More', 'Experiment']
 const WATCHES = /^kubectl .*(--watch|-w)( |$)|^etcdctl watch /
 const IN_BACKGROUND = / &$/
 const SETS_VARIABLE = /^(export )?\w+=(\$\(.*\)|\S+)$/
@@ -70,14 +72,15 @@ export function testGuideCommands(
     const terminal = createTerminal(`guide${lab}-${process.pid}`)
     afterAll(() => terminal.close())
 
-    const chosen = sample(places, { of: 'sections', only: sampledSections })
+    const typedHere = places.filter((place) => !blocks.some((block) => block.place === place && block.isInOwnCluster))
+    const chosen = sample(typedHere, { of: 'sections', only: sampledSections })
     it.for(chosen)('%s', { timeout: TEST_LIMIT_MS }, async (place, { skip }) => {
       const lacks = clusterAt(place).includes('--proxy-mode ipvs') ? missingForIpvs : []
       skip(lacks.length > 0, `it needs ${lacks.join(' and ')}`)
       const expected: Expected = Object.entries(outputs[place] ?? {}).flatMap(([start, shows]) =>
         [shows].flat().map((each): Expected[number] => [start, each]),
       )
-      if (!place.endsWith('Check your work'))
+      if (/Predict|Experiment/.test(place))
         expect(expected.length, 'outputs that the answer promises').toBeGreaterThan(0)
       for (const block of blocks) if (block.place === place) await terminal.type(block, expected)
       expect(expected, 'no command begins like this').toEqual([])
@@ -196,14 +199,14 @@ async function watch(run: CommandRun, command: string, shows: RegExp): Promise<v
 }
 
 /** Ctrl-C */
-async function interrupt(run: CommandRun): Promise<void> {
+export async function interrupt(run: CommandRun): Promise<void> {
   const { pid, exitCode } = run.process
   if (exitCode === null) process.kill(-pid!, 'SIGINT')
   await run.exitCode
 }
 
 /** The guides speak of the cluster "default", and experiments of "book". The test has one of its own, in the background. */
-function ownCluster(command: string, name: string): string {
+export function ownCluster(command: string, name: string): string {
   return command
     .replace(/^npm start( --)?/, `npm start -- --name ${name} --detach`)
     .replace(/^npm run (--silent )?cluster -- \w+(?!.*--name)/, `$& --name ${name}`)
@@ -216,9 +219,8 @@ function commandBlocks(lab: number): Block[] {
   const beginning = front!.markdown
   const experiment = readPage(repositoryRoot, experimentOf(guide)).replace(/^# /m, '\n## ')
   return pages.flatMap(({ id, markdown }) => {
-    // first-tasks.docker.test.ts follows a first task, whose cluster the reader stops at its end.
     const step =
-      markdown.replace(/^## Your first task.*?(?=^## )/ms, '') + (id === guide.core.steps.at(-1) ? experiment : '')
+      markdown.replace(/^<details><summary>(?=More: )/gm, '## ') + (id === guide.core.steps.at(-1) ? experiment : '')
     return [...step.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)
       const part = above.slice(above.lastIndexOf('\n## ') + 4).split(/[\n:]/)[0]!
@@ -228,7 +230,8 @@ function commandBlocks(lab: number): Block[] {
       // An experiment first removes the book's cluster, and starts it with its second command.
       const needsCluster =
         /(^|\$\(|\| )(kubectl|docker|npm run cluster|etcdctl) /m.test(text!) && !commands.slice(0, 2).some(lastStart)
-      return [{ place: `${id} ${part}`, commands, cluster: needsCluster ? cluster : undefined }]
+      const isInOwnCluster = guide.core.steps.includes(id) && part === 'Predict' && needsCluster
+      return [{ place: `${id} ${part}`, commands, cluster: needsCluster ? cluster : undefined, isInOwnCluster }]
     })
   })
 }
@@ -250,7 +253,7 @@ function lastStart(text: string): string | undefined {
 }
 
 /** Lines belong together until bash can parse them. */
-function splitCommands(text: string): string[] {
+export function splitCommands(text: string): string[] {
   const commands: string[] = []
   let command = ''
   for (const line of text.split('\n')) {

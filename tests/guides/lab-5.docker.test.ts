@@ -6,6 +6,6 @@
 import { testGuideCommands } from './guide-commands.ts'
 import { PROMISED_OUTPUTS } from './promised-outputs.ts'
 
-const SAMPLED_SECTIONS = ['5.4 Predict', '5.6 Predict']
+const SAMPLED_SECTIONS = ['5.6 Predict']
 
 testGuideCommands(5, ['docker', 'kubectl'], PROMISED_OUTPUTS[5], SAMPLED_SECTIONS)

@@ -33,7 +33,7 @@ const REMARK = /^(Warning: |No resources found|Found \d+ pods|Defaulted containe
 const LAST_WATCH_MS = 20_000
 
 /** An experiment is for a real cluster, so the page gives its commands no button. */
-const isForPage = ({ step }: { step: string }) => !step.endsWith('Experiment')
+const isForPage = ({ step }: { step: string }) => !/(Experiment|See it)$/.test(step)
 
 const files = exampleFiles()
 const guides = readCatalog().map((lab) => ({

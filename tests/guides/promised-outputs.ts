@@ -15,7 +15,7 @@ export const PROMISED_OUTPUTS = {
     '1.7 Predict': { printf: /duplicate key given in txn request/ },
     '1.8 Predict': { 'etcdctl watch': /^PUT\nz\n1\n$/ },
     '1.9 Predict': { 'npm run trace': played },
-    '1.9 Check your work': {
+    '1.9 More': {
       'etcdctl get': /^hello\nworld\n$/,
       'etcdctl endpoint status': /\| +true \|/,
       'etcdctl watch': /^PUT\nhello\nworld\n$/,
@@ -61,7 +61,7 @@ export const PROMISED_OUTPUTS = {
   },
   3: {
     '3.2 Predict': { 'npx tsx': /cpu: 2000, memory: 2147483648/ },
-    '3.3 Predict': { 'kubectl get pods': /Pending/ },
+    '3.3 Predict': { 'kubectl get pods': /^(?=.*Pending)(.*Running){2}/s },
     '3.4 Predict': { 'kubectl get pods': /first +1\/1 .*second +0\/1 +Pending.*third +0\/1 +Pending/s },
     '3.5 Predict': { 'kubectl get nodes': /node-1.*node-2/s },
     '3.5 Check your work': { 'npm run cluster': /NodeAffinity/, 'kubectl get pod fast': /node-2/ },
@@ -77,7 +77,7 @@ export const PROMISED_OUTPUTS = {
   4: {
     '4.1 Predict': { 'kubectl get --raw': /BOOKMARK/ },
     '4.2 Predict': { 'npx tsx': /^0\.005\n.*\n655\.36\n$/s },
-    '4.3 Predict': { 'kubectl get pods': [/^NAME.*\n(web-.* Running .*\n){4}$/, /^NAME.*\nweb-.* Running .*\n$/] },
+    '4.3 Predict': { 'kubectl get pods': [/^(web-.* Running .*\n){4}$/, /^web-.* Running .*\n$/] },
     '4.4 Predict': {
       'kubectl get replicasets': /^NAME.*\n(web-.*\n){2}$/,
       'kubectl rollout history': /^REVISION.*\n2 .*\n3 .*\n+$/m,
@@ -119,7 +119,6 @@ export const PROMISED_OUTPUTS = {
     // A simulated node has 8 GiB.
     '5.1 Predict': { 'kubectl get node': /^(\d+Ki \d+Ki|8Gi 8092Mi)/ },
     '5.4 Predict': { 'kubectl get pod crash': /CrashLoopBackOff/ },
-    '5.4 Check your work': { 'kubectl get pod crash': /CrashLoopBackOff/ },
     '5.5 Predict': { 'npx tsx': /ContainerDied/ },
     '5.5 Experiment': { 'kubectl get pod shop': [/ 0 +<none>/, / 1 +137/] },
     '5.6 Predict': { 'kubectl get pod qos': /^Guaranteed$/ },

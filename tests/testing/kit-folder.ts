@@ -40,18 +40,22 @@ export function createKitFolder(): KitFolder {
     path,
     run: (args, environment) => start(process.execPath, [START, ...args], environment),
     runOn: (day, args) => start('faketime', [day, process.execPath, START, ...args]),
-    shell: (command, environment) =>
-      follow(
-        spawn('bash', ['-c', command], {
-          cwd: path,
-          env: { ...process.env, NO_COLOR: '1', ...environment },
-          detached: true,
-          stdio: ['ignore', 'pipe', 'pipe'],
-        }),
-      ),
+    shell: (command, environment) => runShell(path, command, { ...process.env, NO_COLOR: '1', ...environment }),
     runInTerminal: (args) => start('script', ['-qec', [process.execPath, START, ...args].join(' '), '/dev/null']),
     remove: () => rmSync(path, { recursive: true, force: true }),
   }
+}
+
+/** A command line for bash, with its own process group. */
+export function runShell(folder: string, command: string, environment: NodeJS.ProcessEnv): CommandRun {
+  return follow(
+    spawn('bash', ['-c', command], {
+      cwd: folder,
+      env: environment,
+      detached: true,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    }),
+  )
 }
 
 function follow(child: ChildProcess): CommandRun {

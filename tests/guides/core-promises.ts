@@ -1,0 +1,277 @@
+/** What the first tasks and the sections "See it" promise, and the mistakes that they invite to. */
+import { parseFile } from '#course/stubs/declarations.ts'
+import type { Promised } from './second-terminal.ts'
+
+export interface StepPromises {
+  /** Points 3 and 5 of a first task. */
+  readonly firstTask?: { readonly harm: Promised; readonly cure: Promised }
+  readonly experiment: Promised
+  readonly mistake?: Mistake
+  readonly withoutDocker?: Promised
+  /** The apps that stay in the cluster for the next step. */
+  readonly leaves?: readonly string[]
+}
+
+export interface Mistake {
+  /** In the lab's folder `src`. */
+  readonly file: string
+  readonly edit: Edit
+  readonly harm: Promised
+  /** The guide says to try again if the harm does not show. */
+  readonly isRace?: boolean
+  /** What the guide's commands show after the repair. If it heals nothing, the experiment is repeated instead. */
+  readonly cure?: Readonly<Record<string, RegExp>>
+}
+
+type Edit = (code: string, obviousCode: string) => string
+
+function bodyOf(code: string, symbol: string) {
+  return parseFile('mistake.ts', code).declarations.find((each) => each.symbol === symbol)!.body!
+}
+
+function firstLine(symbol: string, line: string): Edit {
+  return (code) => {
+    const inside = bodyOf(code, symbol).start + 1
+    return `${code.slice(0, inside)}\n${line};${code.slice(inside)}`
+  }
+}
+
+function obviousBody(symbol: string): Edit {
+  return (code, obviousCode) => {
+    const { start, end } = bodyOf(code, symbol)
+    return `${code.slice(0, start)}{\n${obviousCode}\n}${code.slice(end)}`
+  }
+}
+
+function replacing(find: string | RegExp, replacement: string): Edit {
+  return (code) => code.replace(find, () => replacement)
+}
+
+/** Output that has exactly so many lines with each of these patterns. */
+function rows(...counts: readonly (readonly [count: number, row: RegExp])[]): RegExp {
+  const atLeast = (count: number, { source }: RegExp) => `(?:[\\s\\S]*?(?:${source}).*\\n){${count}}`
+  const exactly = counts.map(([count, row]) => `(?=${atLeast(count, row)})(?!${atLeast(count + 1, row)})`)
+  return new RegExp(`^${exactly.join('')}`)
+}
+
+const ON_NODE_1 = /Running .* node-1 /
+const ON_NODE_2 = /Running .* node-2 /
+const SEARCH_FILLS_NODES = rows([2, ON_NODE_1], [2, ON_NODE_2], [1, /Pending/])
+const PHOTOS_WERE_TRIED = { 'kubectl patch': 'kubectl wait pod -l app=photos --for=condition=PodScheduled=false' }
+const SHOP_HAS_MOVED = /^(?=[\s\S]*Terminating .* node-2 )(?:[\s\S]*?Running .* node-1 ){3}/
+const NODE_2_IS_OPEN = { 'kubectl apply': `test -z "$(kubectl get node node-2 -o jsonpath='{.spec.taints}')"` }
+const BOTH_ENDS = /^(?=[\s\S]* 10\.\d+\.\d+\.\d+:8080 +ESTABLISHED)[\s\S]*:8080 +\S*10\.\d+\.\d+\.1:\d+ +ESTABLISHED/
+const ANSWER = /Socks & Co\./
+const VISITS_ARE_SPREAD = /^(?!(.*\n)\1{5})( +10 Socks .*\n){6}$/
+
+/** By the step's id. */
+export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
+  '3.3': {
+    firstTask: {
+      harm: { shows: { 'kubectl get pods': /photos-\S+ +1\/1 +Running/ } },
+      cure: {
+        shows: {
+          'kubectl get pods': /Pending/,
+          'kubectl get events': /0\/2 nodes are available: 2 Insufficient example\.com\/gpu/,
+        },
+      },
+    },
+    experiment: {
+      shows: {
+        'kubectl get pods': rows([1, ON_NODE_1], [1, ON_NODE_2], [1, /Pending/]),
+        'kubectl get events':
+          /0\/2 nodes are available: 2 node\(s\) didn't have free ports for the requested pod ports/,
+      },
+    },
+    leaves: ['photos'],
+  },
+  '3.2': {
+    experiment: { shows: { 'kubectl get pods': SEARCH_FILLS_NODES } },
+    mistake: {
+      file: 'cache.ts',
+      edit: replacing(/(?<=setPod\(pod: Pod\): void \{[\s\S]*?)this\.removePod\(pod\)/, ''),
+      harm: { shows: { 'kubectl get pods': rows([2, /Running/], [3, /Pending .* <none> +<none> +<none> +<none>/]) } },
+      cure: { 'kubectl get pods': SEARCH_FILLS_NODES },
+    },
+    leaves: ['photos'],
+  },
+  '3.1': {
+    experiment: { shows: { 'kubectl get pods': [/Pending/, ON_NODE_2] }, before: PHOTOS_WERE_TRIED },
+    mistake: {
+      file: 'queue.ts',
+      edit: firstLine('SchedulingQueue.moveAll', 'return'),
+      harm: {
+        shows: { 'kubectl rollout status': /timed out/, 'kubectl get pods': [/Pending/, /Pending/] },
+        before: PHOTOS_WERE_TRIED,
+      },
+      cure: { 'kubectl get pods': ON_NODE_2 },
+    },
+  },
+  '3.7': {
+    experiment: { shows: { 'kubectl get pods': rows([2, ON_NODE_1], [2, ON_NODE_2]) } },
+    mistake: {
+      file: 'scheduling-cycle.ts',
+      edit: replacing(/const highest = .*/, 'const highest = Math.min(...totals)'),
+      harm: { shows: { 'kubectl get pods': rows([4, ON_NODE_1]) } },
+    },
+  },
+
+  '4.3': {
+    firstTask: {
+      harm: { shows: { 'kubectl get': /replicaset\.apps\/shop-\w+ +[012] / } },
+      cure: { shows: { 'kubectl get': /apps\/mailer-\w+ +1 +1 +1 .*apps\/shop-\w+ +3 +3 +3 /s } },
+    },
+    experiment: { shows: { 'kubectl get pods': rows([3, /Terminating/], [6, /slow-/]) } },
+    mistake: {
+      file: 'replicaset/reconcile.ts',
+      edit: replacing('pods.filter(isActive)', 'pods'),
+      harm: { shows: { 'kubectl get pods': rows([3, /Terminating/], [3, /slow-/]) }, lastsMs: 5_000 },
+    },
+  },
+  '4.2': {
+    experiment: { shows: { 'kubectl get deployment': / [123]\/3 +3 +0 .* 3\/3 +3 +3 /s } },
+    mistake: {
+      file: 'workqueue.ts',
+      edit: firstLine('Workqueue.done', 'return'),
+      harm: { shows: { 'kubectl get deployment': /shop +3\/4 +3 / }, lastsMs: 5_000 },
+      cure: { 'kubectl get deployment': /shop +4\/4 / },
+    },
+  },
+  '4.6': {
+    experiment: { shows: { 'kubectl get nodes': /node-2 +NotReady/, 'kubectl get pods': SHOP_HAS_MOVED } },
+    mistake: {
+      file: 'nodes/heartbeat.ts',
+      edit: obviousBody('observeHeartbeat'),
+      harm: {
+        shows: { 'kubectl get nodes': /node-2 +Ready/, 'kubectl get pods': ON_NODE_2 },
+        before: NODE_2_IS_OPEN,
+      },
+      cure: { 'kubectl get pods': SHOP_HAS_MOVED },
+    },
+  },
+
+  '5.4': {
+    firstTask: {
+      harm: { shows: { 'kubectl get pod': [/CrashLoopBackOff +1 /, /back-off (40s|\dm)/] } },
+      cure: { shows: { 'kubectl get pod': [/CrashLoopBackOff +3 /, /back-off 40s restarting/] } },
+    },
+    experiment: { shows: { 'kubectl get pod': /CrashLoopBackOff +1 .*CrashLoopBackOff +2 .* 3 \(/s } },
+    mistake: {
+      file: 'backoff.ts',
+      edit: firstLine('Backoff.remainingMs', 'return this.pauseMs(key)'),
+      harm: { shows: { 'kubectl get pod': /^(?!.* 2 \().*CrashLoopBackOff +1 /s }, lastsMs: 25_000 },
+      cure: { 'kubectl get pod': / 2 \(/ },
+    },
+  },
+  '5.2': {
+    experiment: { shows: { 'kubectl exec': /^migrated\n$/ }, lastsMs: 5_000 },
+    mistake: {
+      file: 'pod-actions.ts',
+      edit: obviousBody('initProgress'),
+      harm: { shows: { 'kubectl exec': /^migrated\nmigrated\n$/ } },
+    },
+    withoutDocker: { shows: { 'kubectl get pod': /Init:Error +0 / } },
+  },
+  '5.5': {
+    experiment: { shows: { 'kubectl get pod': /1\/1 +Running +1 /, 'kubectl exec': /^alive\n$/ } },
+    mistake: {
+      file: 'pleg.ts',
+      edit: obviousBody('lifecycleEvents'),
+      harm: { shows: { 'kubectl get pod': /1\/1 +Running/, 'kubectl exec': /container not found/ } },
+      isRace: true,
+      cure: { 'kubectl exec': /^alive\n$/ },
+    },
+    withoutDocker: { shows: { 'kubectl get pod': /Completed/ } },
+  },
+
+  '6.2': {
+    firstTask: {
+      harm: { shows: { 'kubectl exec': /download timed out/ } },
+      cure: { shows: { 'kubectl exec': /^( *\d+ Socks & Co\..*\n){3}$/ } },
+    },
+    experiment: { shows: { 'kubectl exec': BOTH_ENDS } },
+    mistake: {
+      file: 'cluster-ip.ts',
+      edit: replacing(/`-s \S+\/32 .* -j KUBE-MARK-MASQ`,/, ''),
+      harm: { shows: { 'kubectl exec': /SYN_SENT/ } },
+      cure: { 'kubectl exec': BOTH_ENDS },
+    },
+    leaves: ['shop'],
+  },
+  '6.3': {
+    experiment: { shows: { 'kubectl exec': [/download timed out/, ANSWER] } },
+    mistake: {
+      file: 'external.ts',
+      edit: replacing(/-s \$\{range\} /, ''),
+      harm: { shows: { 'kubectl exec': ANSWER } },
+      cure: { 'kubectl exec': /download timed out/ },
+    },
+    leaves: ['shop'],
+  },
+  '6.4': {
+    experiment: { shows: { 'kubectl exec': VISITS_ARE_SPREAD } },
+    mistake: {
+      file: 'affinity.ts',
+      edit: replacing(/--seconds \$\{service\.affinitySeconds\} --reap /, ''),
+      harm: { shows: { 'kubectl exec': /^( +10 Socks .*\n)\1{5}$/ } },
+      cure: { 'kubectl exec': VISITS_ARE_SPREAD },
+    },
+    leaves: ['shop'],
+  },
+  '6.6': {
+    experiment: { shows: { 'kubectl exec': /^( +\d+ Socks .*\n){3,6}$/, 'npm run cluster': /applied \d+ lines/ } },
+    mistake: {
+      file: 'minimal-update.ts',
+      edit: (code, obviousCode) => code.replace(/(?<=\n {2})return \[\n[\s\S]*?\n {2}\]/, () => obviousCode),
+      harm: { shows: { 'kubectl exec': /^wget: / }, lastsMs: 5_000 },
+      cure: { 'kubectl exec': ANSWER },
+    },
+  },
+
+  '2.1': {
+    experiment: {
+      shows: {
+        'kubectl get': [
+          /cannot get resource "deployments\/scale" in API group "apps" in the namespace "socks"/,
+          /cannot watch resource "pods" in API group "" at the cluster scope/,
+          /cannot get resource "namespaces\/status" in API group "" in the namespace "socks"/,
+        ],
+      },
+    },
+  },
+  '2.3': { experiment: { shows: { echo: /Conflict/, 'kubectl get': /(sock-\d+=5,){9}sock-\d+=5/ } } },
+  '2.7': {
+    experiment: {
+      shows: {
+        'kubectl get': [
+          /^\{"type":"ADDED".*\n\{"type":"DELETED".*\n$/,
+          /"ERROR".*too old resource version.*"code":410/,
+        ],
+      },
+    },
+  },
+  '2.9': {
+    experiment: { shows: { 'kubectl get pod': [/Terminating/, /NotFound/] } },
+  },
+
+  '1.1': {
+    experiment: {
+      shows: {
+        sort: /was killed.*is candidate in term (\d+)\n.*is leader in term \1\n/s,
+        'kubectl get nodes': /node-1 +Ready/,
+      },
+    },
+  },
+  '1.2': { experiment: { shows: {} } },
+  '1.3': {
+    experiment: { shows: { 'kubectl create configmap one': /^error/i, 'kubectl get configmaps': /two-of-three/ } },
+  },
+  '1.9': {
+    experiment: {
+      shows: {
+        'kubectl get configmap': [/timed out|timeout|deadline exceeded/i, /^prices /m],
+        'kubectl get --raw': /"kind":"ConfigMap"/,
+      },
+    },
+  },
+}
