@@ -22,6 +22,7 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type Lab, readCatalog } from '#course/catalog.ts'
+import { frontPageOf } from '#course/guides/guide-files.ts'
 import { readExports } from '#course/migrate/homes.ts'
 import { SMALL, select } from '#course/runner/session/selection.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
@@ -30,6 +31,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { autograderFor } from './edition/autograder.ts'
 import { editionFiles } from './edition/edition-files.ts'
+import { adviceAboutSteps } from './edition/moved-steps.ts'
 import { describeRecipes, removeRecipes, WITHOUT_RECIPES } from './edition/recipes.ts'
 import { MINE } from './edition/teachers-changes.ts'
 import { adviceAboutReadme } from './edition/texts.ts'
@@ -99,6 +101,11 @@ async function write(
   if (unmerged.length > 0) {
     console.log(`An update has set aside your changes in ${unmerged.join(', ')}. This edition does not have them.`)
     console.log('To get them back, see "Changing the course" in docs/teaching.md.')
+  }
+  for (const lab of labs) {
+    const setAside = unmerged.filter((path) => path.startsWith(frontPageOf(lab)))
+    const lines = [...adviceAboutSteps(folder, lab), ...setAside.flatMap((path) => adviceAboutSteps(root, lab, path))]
+    for (const line of lines) console.log(line)
   }
   const backups = resolve(folder, '.lab/backups')
   if (existsSync(backups))

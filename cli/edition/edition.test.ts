@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join, posix } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
-import { courseSteps, parseLab, readCatalog } from '#course/catalog.ts'
+import { courseSteps, parseLab, readCatalog, stepPagesOf } from '#course/catalog.ts'
 import { lastDiffFile, readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
@@ -62,7 +62,7 @@ describe('the kit for a class', () => {
   it.each(readCatalog())('can leave out the recipes of lab $number, and nothing else', (lab) => {
     const text = withoutRecipes(readFileSync(join(root, 'labs', lab.name, 'lab.yaml'), 'utf8'))
     const steps = lab.steps.map((step) => ({ ...step, hints: step.hints.map((hints) => ({ ...hints, recipe: '' })) }))
-    expect(parseLab(lab.name, text)).toEqual({ ...lab, steps })
+    expect(parseLab(lab.name, text, stepPagesOf(root, lab.name))).toEqual({ ...lab, steps })
   })
 
   it("has all of a lab's tests, but no hidden ones that lie among them", ({ onTestFinished }) => {

@@ -15,7 +15,7 @@ const NEEDED = [
   /^(cli|kit|solutions)(\/|$)/,
   /^(package(-lock)?\.json|tsconfig.*\.json|vitest\.config\.ts|\.npmrc)$/,
   // A teacher may take a guide, lessons or a step's tests out of a lab. `--labs` leaves out a whole lab.
-  /^labs(?!.*(\/lessons(\/|$)|\.md$|\.test\.ts$))/,
+  /^labs(?!.*(\/(guide|lessons)(\/|$)|\.md$|\.test\.ts$))/,
 ]
 
 /** The files that the teacher has changed or added, with their entries. */

@@ -14,6 +14,7 @@ import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
+import { pagesOfDeletedText } from './moved-steps.ts'
 import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
 
 const REPLACED = ['checker', 'cli', 'kit', 'labs', 'solutions']
@@ -56,7 +57,8 @@ export function writeEdition(
   const hashes = isOld ? readHashes(folder, notes) : undefined
   const { base, mine } = isOld ? readWork(folder, hashes, treeOf) : { base: new Map(), mine: new Map() }
   const isTeachers = backups === 'beside'
-  const gone = isTeachers ? removedPaths(folder, Object.keys(hashes ?? {})) : []
+  const handedOut = isTeachers ? Object.keys(hashes ?? {}) : []
+  const gone = [...removedPaths(folder, handedOut), ...pagesOfDeletedText(folder, handedOut, [...target.keys()])]
   const removed = gone.filter((path) => !isNeeded(path))
   const restored = gone.filter((path) => isNeeded(path) && [...target.keys()].some((file) => isBelow(file, [path])))
   const changed = changedFiles(base, mine)
