@@ -1,5 +1,6 @@
 /**
- * `npm run guide`: shows the first page of the book in the terminal. Each page ends with the command for the next one.
+ * `npm run guide`: shows the first page of the book in the terminal. Each page ends with the commands for the next one:
+ * that for builders, and that of the book.
  * For example, `npm run guide 3.0` shows the introduction to lab 3, and `npm run guide epilogue` shows the last page.
  *
  * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. The answers to
@@ -14,15 +15,13 @@ import { existsSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
-import { placeInLab } from '#course/core.ts'
-import { filesAsPaths } from '#course/guides/file-links.ts'
+import { type Lab, readCatalog } from '#course/catalog.ts'
 import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
-import { experimentOf, frontPageOf, readLabPages, readPage, splitFrontPage } from '#course/guides/guide-files.ts'
-import { withoutPathLinks } from '#course/guides/path-links.ts'
-import { replacePictures } from '#course/guides/pictures.ts'
-import { PROLOGUE, readingPath, type Stop, wayOn, withoutBuilderParts } from '#course/guides/reading-path.ts'
+import { frontPageOf, splitFrontPage } from '#course/guides/guide-files.ts'
+import { PROLOGUE, type Stop, withoutBuilderParts } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
+import { type Routes, readRoutes, waysOn } from '#course/guides/routes.ts'
+import { guideOfStep, readForTerminal, wholeGuide } from '#course/guides/terminal-pages.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { pageWidth } from '#course/terminal/layout.ts'
 import { page } from '#course/terminal/pager.ts'
@@ -41,13 +40,13 @@ export async function main(args: string[]): Promise<number> {
   if (values.serve || process.env.npm_config_serve === 'true') return serve(values.port)
   const [name, answer] = positionals
   const labs = readCatalog()
-  const path = readingPath(repositoryRoot, labs)
-  const { id, source, read } = choosePage(labs, path, name)
+  const routes = readRoutes(repositoryRoot, labs)
+  const { id, source, read } = choosePage(labs, routes, name)
   if (!existsSync(join(repositoryRoot, source))) {
     console.error(`This guide is not here: ${source} is missing. Git brings it back: git checkout -- ${source}`)
     return 1
   }
-  const text = unfold(read(), `npm run guide ${id}`, answer) + lastLines(path, id, answer)
+  const text = unfold(read(), `npm run guide ${id}`, answer) + lastLines(routes, id, answer)
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4, 2)
   await show(`${['', ...lines, ''].join('\n')}\n`)
   return 0
@@ -58,49 +57,28 @@ interface ChosenPage extends Pick<Stop, 'id' | 'source'> {
   read(): string
 }
 
-function choosePage(labs: readonly Lab[], path: readonly Stop[], name: string | undefined): ChosenPage {
-  const stop = path.find(({ id }) => id === (name ?? PROLOGUE.id))
-  if (stop?.id.endsWith('.0')) {
-    return { ...stop, read: () => withoutBuilderParts(splitFrontPage(readForTerminal(stop.source)).opening) }
-  }
-  if (stop && !stop.question) return { ...stop, read: () => readForTerminal(stop.source) }
+function choosePage(labs: readonly Lab[], { path, forBuilders }: Routes, name: string | undefined): ChosenPage {
+  const stop = [...path, ...forBuilders.values()].find(({ id }) => id === (name ?? PROLOGUE.id))
+  const isStep = labs.some(({ steps }) => steps.some(({ id }) => id === name))
+  if (stop && !isStep) return { ...stop, read: () => textOf(stop) }
   const { lab, step } = selectLab(labs, name, 'guide')
-  if (!step) return { id: String(lab.number), source: frontPageOf(lab), read: () => wholeGuide(lab) }
-  const title = stop ? `# ${stop.question}\n\n` : ''
-  return { id: step.id, source: step.guide ?? frontPageOf(lab), read: () => title + guideOfStep(lab, step) }
+  if (!step) return { id: String(lab.number), source: frontPageOf(lab), read: () => wholeGuide(repositoryRoot, lab) }
+  const title = stop?.question ? `# ${stop.question}\n\n` : ''
+  const read = () => title + guideOfStep(repositoryRoot, lab, step)
+  return { id: step.id, source: step.guide ?? frontPageOf(lab), read }
 }
 
-/** A terminal can neither follow a link nor show a picture. */
-function readForTerminal(source: string): string {
-  const markdown = withoutPathLinks(readPage(repositoryRoot, source))
-  const describe = (file: string, description: string) => `*Picture* (\`${file}\`): ${description}`
-  return filesAsPaths(replacePictures(markdown, source, describe), source)
+/** Of a lab's front page, the book has only the introduction. */
+function textOf({ id, source }: Stop): string {
+  const markdown = readForTerminal(repositoryRoot, source)
+  return id.endsWith('.0') ? withoutBuilderParts(splitFrontPage(markdown).opening) : markdown
 }
 
-/** The closing experiment follows the core. */
-function wholeGuide(lab: Lab): string {
-  const hasExperiment = existsSync(join(repositoryRoot, experimentOf(lab)))
-  const pages = readLabPages(repositoryRoot, lab, readForTerminal).flatMap(({ id, markdown }) => {
-    if (id === `${lab.number}.0`) return [markdown]
-    const experiment = hasExperiment && id === lab.core.steps.at(-1) ? [readForTerminal(experimentOf(lab))] : []
-    return [markdown, ...experiment].map(asSection)
-  })
-  return pages.join('\n')
-}
-
-/** Moves the headings of a page one level down, so that it can stand below a title. */
-function asSection(page: string): string {
-  return page.startsWith('# ') ? page.replace(/^```[\s\S]*?^```$|^(?=#+ )/gm, (code) => code || '#') : page
-}
-
-/** A page of the book ends with the commands for the following ones. A single answer does not. */
-function lastLines(path: readonly Stop[], id: string, answer: string | undefined): string {
-  const stop = path.find((each) => each.id === id)
-  if (!stop || (answer !== undefined && answer !== 'all')) return ''
-  const { next, passed } = wayOn(path, stop)
-  if (!next) return ''
-  const offer = (label: string, to: Stop) => `**${label}:** ${to.question ?? to.title}\\\n\`npm run guide ${to.id}\``
-  return ['', '---', ...passed.map((each) => offer('In depth, if you like', each)), offer('Next', next)].join('\n\n')
+/** A page ends with the commands for the following ones. A single answer does not. */
+function lastLines(routes: Routes, id: string, answer: string | undefined): string {
+  const ways = waysOn(routes, id).map(({ label, title, to }) => `**${label}:** ${title}\\\n\`npm run guide ${to.id}\``)
+  const isWholePage = answer === undefined || answer === 'all'
+  return isWholePage && ways.length > 0 ? ['', '---', ...ways].join('\n\n') : ''
 }
 
 /** @param wanted the number of an answer, or `all` */
@@ -135,19 +113,6 @@ async function serve(wanted?: string): Promise<number> {
   })
   console.log(`Open http://127.0.0.1:${(server.address() as AddressInfo).port}/ in a browser. Stop: Ctrl-C`)
   return new Promise(() => {})
-}
-
-/** A reader may begin at any step, so each one gets what holds for all of them. */
-function guideOfStep(lab: Lab, step: Step): string {
-  const pages = readLabPages(repositoryRoot, lab, readForTerminal)
-  const page = pages.find(({ id }) => id === step.id)
-  if (!page) return wholeGuide(lab)
-  const section = asSection(page.markdown).replace('\n', `\n\n*${placeInLab(lab, step)}*\n`)
-  const guide = pages.map(({ markdown }) => asSection(markdown)).join('\n')
-  const expectations = guide.split(/^(?=###? )/m).find((each) => each.startsWith('### What the tests expect')) ?? ''
-  const aboutCommands = /^.* questions under \*Predict\*[\s\S]*?\n\n/m.exec(guide)?.[0] ?? ''
-  const shared = [aboutCommands, section.includes(expectations) ? '' : expectations].join('')
-  return shared === '' ? section : `${section}\n## For all steps of this lab\n\n${shared}`
 }
 
 /** Through the reader's pager when the text is longer than the screen. */

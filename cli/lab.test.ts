@@ -339,21 +339,28 @@ describe('a server', () => {
   })
 
   it.each([
-    [[], '1.0'],
-    [['4.0'], '4.2'],
-    [['4.6', 'all'], '5.0'],
-    [['1.1'], '1-experiment'],
-    [['1.2'], '1.3'],
-    [['6-experiment'], 'running'],
-    [['jobs'], 'epilogue'],
-  ])('is led from the guide %j to %s', async (args, next) => {
+    [[], ['1.0']],
+    [['4.0'], ['4.3', '4.2']],
+    [['3.3'], ['3.2', '3.7']],
+    [
+      ['4.6', 'all'],
+      ['5.0', '4-experiment'],
+    ],
+    [['1.2'], ['1.3']],
+    [['3.13'], ['3-questions']],
+    [['3-questions'], ['4.0']],
+    [['6-experiment'], ['2.0', 'running']],
+    [['jobs'], ['epilogue']],
+  ])("is led from the guide %j to %j, with the builder's way first", async (args, next) => {
     const { stdout } = await runCommand(['guide', ...args], repositoryRoot)
-    expect(stdout.trim().split(/\s+/).slice(-2)).toEqual(['guide', next])
+    expect([...stdout.matchAll(/^ *Next.*:.*\n *npm run guide (\S+)$/gm)].map(([, id]) => id)).toEqual(next)
   })
 
-  it('gives the guide of a later step what holds for all steps', async () => {
+  it('gives the guide of a later step what holds for all steps, in a fold', async () => {
     const { stdout } = await runCommand(['guide', '4.2'], repositoryRoot)
-    expect(stdout).toMatch(/4\.2 .*For all steps of this lab.*KUBECONFIG.*What the tests expect/s)
+    const [, answer = ''] = /For all steps of this lab: npm run guide 4\.2 (\d+)/.exec(stdout) ?? []
+    const shared = await runCommand(['guide', '4.2', answer], repositoryRoot)
+    expect(shared.stdout).toMatch(/KUBECONFIG.*What the tests expect/s)
   })
 
   it('starts over without losing anything', async () => {

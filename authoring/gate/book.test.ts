@@ -3,11 +3,13 @@ import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withoutSolutions } from '#cli/edition/guide-files.ts'
-import { readCatalog } from '#course/catalog.ts'
-import { coreSteps } from '#course/core.ts'
+import { gitHubAnchorOf, headingOf, readCatalog } from '#course/catalog.ts'
+import { coreSteps, inSuggestedOrder } from '#course/core.ts'
 import { withoutAnswers } from '#course/guides/folded-answers.ts'
-import { chapterFilesOf, experimentOf, markdownFilesOf, readGuide } from '#course/guides/guide-files.ts'
+import { chapterFilesOf, experimentOf, frontPageOf, markdownFilesOf, readGuide } from '#course/guides/guide-files.ts'
+import { withKnownOpen } from '#course/guides/known-passages.ts'
 import { PROLOGUE, readingPath } from '#course/guides/reading-path.ts'
+import { FOR_BUILDERS, IN_THE_BOOK } from '#course/guides/routes.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -16,27 +18,40 @@ import { withoutCode } from './page-claims.ts'
 
 /** A shorter line, such as `return undefined`, gives nothing away. */
 const TELLING_LENGTH = 30
-const FOR_BUILDERS = /<!-- builder -->[\s\S]*?<!-- \/builder -->/g
+const BUILDER_PART = /<!-- builder -->[\s\S]*?<!-- \/builder -->/g
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
 const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
 
-it('leads a reader of the Markdown along the main path by its links alone (if not: npm run stubs)', () => {
-  const visited = [PROLOGUE.source]
+/** The pages that one meets by following the link with this label, or else the one that says only "Next". */
+function follow(label: string, start: string): string[] {
+  const visited = [start]
   for (;;) {
-    const [, target] = /^\*\*Next:\*\* \[.*\]\((.*)\)$/m.exec(read(visited.at(-1)!)) ?? []
+    const nextLink = new RegExp(`^\\*\\*(?:Next|${label}):\\*\\* \\[.*\\]\\((.*)\\)$`, 'm')
+    const [, target] = nextLink.exec(read(visited.at(-1)!)) ?? []
     const file = target && posix.join(visited.at(-1)!, '..', target)
-    if (!file || visited.includes(file)) break
+    if (!file || visited.includes(file)) return visited
     visited.push(file)
   }
-  const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth)
-  expect(visited).toEqual(mainPath.map(({ source }) => source))
+}
+
+describe('the links of the Markdown alone (if not: npm run stubs)', () => {
+  it('lead a reader along the main path', () => {
+    const mainPath = readingPath(root, readCatalog()).filter((stop) => !stop.isInDepth)
+    expect(follow(IN_THE_BOOK, PROLOGUE.source)).toEqual(mainPath.map(({ source }) => source))
+  })
+
+  it('lead a builder through all cores, before any other step', () => {
+    const labs = inSuggestedOrder(readCatalog())
+    const cores = labs.flatMap((lab) => [frontPageOf(lab), ...coreSteps(lab).map(({ guide }) => guide)])
+    expect(follow(FOR_BUILDERS, cores[0]!).slice(0, cores.length)).toEqual(cores)
+  })
 })
 
 describe.each(readCatalog())('the guide of lab $number', (lab) => {
   const pages = markdownFilesOf(root, lab.name).filter((file) => !chapterFilesOf(root, lab.name).includes(file))
   const guide = pages.map(read).join('\n')
-  const sectionOf = (id: string) => readGuide(root, lab, lab.steps.find((step) => step.id === id)!)
+  const sectionOf = (id: string) => withKnownOpen(readGuide(root, lab, lab.steps.find((step) => step.id === id)!))
 
   it('has its core and all its Markdown files in the book (if not: book-chapters.ts)', () => {
     const asked = readingPath(root, [lab]).filter(({ question }) => question?.endsWith('?'))
@@ -53,13 +68,33 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
 
   it('marks what only a builder needs', () => {
     expect(guide.match(/<!-- \/?builder -->/g)?.join('')).toMatch(/^(<!-- builder --><!-- \/builder -->)+$/)
-    expect(guide.replace(FOR_BUILDERS, '').match(/^> \*\*(First task|Task ).*/gm)).toBeNull()
+    expect(guide.replace(BUILDER_PART, '').match(/^> \*\*(First task|Task ).*/gm)).toBeNull()
   })
 
   it('closes each aside before the next heading, so that no link leads into a closed fold', () => {
     const sections = pages.flatMap((file) => withoutCode(read(file)).split(/^#+ /m))
     const marks = sections.map((section) => section.match(/(?<=<!-- )\/?aside/g)?.join('') ?? '')
     expect(marks.filter((each) => !/^(aside\/aside)*$/.test(each))).toEqual([])
+  })
+
+  it('lets a released link to a section of the README land on the line that leads to its page', () => {
+    const lines = read(frontPageOf(lab)).split('\n')
+    const firstTask = /^## (Your first task: .*)/m.exec(guide)?.[1]
+    const places = lab.steps.map((step) => [headingOf(step), step.guide!])
+    if (firstTask) places.push([firstTask, coreSteps(lab)[0]!.guide!])
+    for (const [heading, page] of places) {
+      const line = lines.find((each) => each.includes(`<a id="${gitHubAnchorOf(heading!)}">`))
+      expect(line, heading).toContain(`](guide/${posix.basename(page!)}`)
+    }
+  })
+
+  it('begins each step with a link back to its lab', () => {
+    for (const { guide } of lab.steps)
+      expect(read(guide!), guide).toMatch(/^<!-- path -->\n\n← \[Lab .*\]\(\.\.\/README\.md\)/)
+  })
+
+  it('closes each known passage', () => {
+    for (const page of pages) expect(withKnownOpen(read(page)), page).not.toMatch(/<!-- \/?known/)
   })
 
   it('links each step to our solution', () => {
@@ -78,7 +113,7 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
   })
 
   it.each(coreSteps(lab))('shows the obvious code of $id failing, and folds ours', ({ id }) => {
-    const section = sectionOf(id).replace(FOR_BUILDERS, '')
+    const section = sectionOf(id).replace(BUILDER_PART, '')
     const closed = withoutAnswers(section, '')
     expect(closed.match(/<!-- (obvious|figure): .* -->/g) ?? []).toEqual(
       expect.arrayContaining([`<!-- obvious: ${id} -->`, `<!-- figure: ${id} obvious -->`]),
@@ -90,7 +125,7 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
   const withHarm = lab.steps.filter(({ showsHarm }) => showsHarm)
 
   it.each(withHarm)('begins $id with a manifest, and shows its obvious code failing', ({ id }) => {
-    const closed = withoutAnswers(sectionOf(id).replace(FOR_BUILDERS, ''), '')
+    const closed = withoutAnswers(sectionOf(id).replace(BUILDER_PART, ''), '')
     expect(closed).toMatch(new RegExp(`\`yaml.*<!-- obvious: ${id} -->.*<!-- figure: ${id} obvious -->`, 's'))
   })
 

@@ -1,54 +1,62 @@
-/** Fills in the two places at which a guide tells of its core: at the lab's start, and after the core's last step. */
+/** Fills in the lists of steps on a lab's front page, and the closing words after the core's last step. */
 import { posix } from 'node:path'
-import { guideSection, headingOf, type Lab, type Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, isInCore, labAfter, startCommand, timeOf, wholeComponentOf } from '#course/core.ts'
+import { gitHubAnchorOf, guideSection, headingOf, type Lab, type Step } from '#course/catalog.ts'
+import { coreSteps, inLearningOrder, isInCore, timeOf } from '#course/core.ts'
+import { experimentOf, frontPageOf, questionsOf } from '#course/guides/guide-files.ts'
+import { titleOf } from '#course/guides/reading-path.ts'
 import { wrap } from '#course/terminal/layout.ts'
 
 const START = /(<!-- core -->\n)[\s\S]*?(<!-- \/core -->)/
 const END = /(<!-- end of core -->\n)[\s\S]*?(<!-- \/end of core -->)/
 const LINE_WIDTH = 120
 
-/** @param source the path of the page from the root */
-export function fillCore(page: string, source: string, lab: Lab, labs: readonly Lab[]): string {
-  const linkTo = (step: Step) =>
-    `[${headingOf(step)}](${posix.relative(posix.dirname(source), guideSection(lab, step))})`
+/** Returns the Markdown of a file by its path from the root, or an empty string if the file is missing. */
+type Read = (source: string) => string
+
+export function fillCore(page: string, lab: Lab, read: Read): string {
   return page
-    .replace(START, (_, begin: string, end: string) => `${begin}\n${startOf(lab, linkTo)}\n\n${end}`)
-    .replace(END, (_, begin: string, end: string) => `${begin}\n${endOf(lab, labs, linkTo)}\n\n${end}`)
+    .replace(START, (_, begin: string, end: string) => `${begin}\n${listsOf(lab, read)}\n\n${end}`)
+    .replace(END, (_, begin: string, end: string) => `${begin}\n${closingWords(lab, read)}\n\n${end}`)
 }
 
-type Linker = (step: Step) => string
-
-function startOf(lab: Lab, linkTo: Linker): string {
-  const steps = coreSteps(lab)
-  const whole = wholeComponentOf(lab)!
+function listsOf(lab: Lab, read: Read): string {
+  const fromFront = (path: string) => posix.relative(posix.dirname(frontPageOf(lab)), path)
+  // Released versions had all pages in the README. Links to their headings land on the line that leads on.
+  const anchor = (heading: string) => `<a id="${gitHubAnchorOf(heading)}"></a>`
+  const stepItem = (step: Step) =>
+    `- ${step.guide ? anchor(headingOf(step)) : ''}[${headingOf(step)}](${fromFront(guideSection(lab, step))}): ${step.hours} h`
+  const pageItems = (source: string) => {
+    const title = titleOf(read(source))
+    return title === '' ? [] : [`- ${anchor(title)}[${title}](${fromFront(source)})`]
+  }
+  const core = coreSteps(lab)
+  const first = guideSection(lab, core[0]!)
+  const heading = /^## (Your first task: .*)/m.exec(read(first))?.[1]
+  const firstTask = heading
+    ? `${anchor(heading)}Begin with [your first task](${fromFront(first)}#${gitHubAnchorOf(heading)})`
+    : `Begin with [your first task](${fromFront(first)})`
+  const others = inLearningOrder(lab).filter((step) => !isInCore(lab, step))
   return [
-    `Begin with the first task, at the top of step ${steps[0]!.id}. It takes about ${lab.core.firstTask?.minutes} minutes. ` +
-      `The whole **core** takes ${timeOf(steps)}.\nAll times are estimates.`,
-    listOf(steps, linkTo),
-    `Do you prefer a blank file? Then write ${linkTo(whole)}, in ${timeOf([whole])}.`,
+    '## The core',
+    `${firstTask},\nat the top of step ${core[0]!.id}. It takes about ${lab.core.firstTask?.minutes} minutes. ` +
+      `Then do these steps in this order. Together, they take\n${timeOf(core)}. All times are estimates.`,
+    core.map(stepItem).join('\n'),
+    '## Other steps',
+    'After the core, pick any that you like. A ★ means advanced.',
+    [...pageItems(experimentOf(lab)), ...others.map(stepItem), ...pageItems(questionsOf(lab))].join('\n'),
   ].join('\n\n')
 }
 
-function endOf(lab: Lab, labs: readonly Lab[], linkTo: Linker): string {
-  const next = labAfter(labs, lab)
-  // No link, because an edition may lack that lab.
-  const onward = next ? `Go on with lab ${next.number}, or pick` : 'Pick'
+function closingWords(lab: Lab, read: Read): string {
+  const experiment = titleOf(read(experimentOf(lab)))
   return [
     '## The end of the core',
-    wrap(lab.core.built, LINE_WIDTH).join('\n'),
-    `\`${startCommand(lab)}\` runs it in a real cluster, and [loads each file that you save](../../../docs/own-code.md).\n` +
-      'It needs kubectl, and either Docker or the flag `--runtime fake`, which simulates the containers. Type all other commands\n' +
-      'in a second terminal, after the line with `KUBECONFIG` that the start prints.',
-    ...(lab.core.edit ? [wrap(lab.core.edit, LINE_WIDTH).join('\n')] : []),
-    `${onward} any of this lab's other steps. A ★ means advanced.`,
-    listOf(
-      inLearningOrder(lab).filter((step) => !isInCore(lab, step)),
-      linkTo,
-    ),
+    ...[lab.core.built, lab.core.edit].flatMap((text) => (text ? wrap(text, LINE_WIDTH).join('\n') : [])),
+    ...(experiment === ''
+      ? []
+      : [
+          `The book ends this lab with [a longer experiment](experiment.md), which runs your code, too: \`npm run guide ${lab.number}-experiment\`.`,
+        ]),
+    "The lab's front page lists [its other steps](../README.md#other-steps), of which you can pick any that you like.",
   ].join('\n\n')
-}
-
-function listOf(steps: readonly Step[], linkTo: Linker): string {
-  return steps.map((step) => `- ${linkTo(step)}: ${step.hours} h`).join('\n')
 }

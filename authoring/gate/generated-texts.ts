@@ -5,8 +5,9 @@ import { readAddresses } from '#course/addresses.ts'
 import { parseLab, stepPagesOf } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { markdownFilesOf, readLabPages } from '#course/guides/guide-files.ts'
+import { withKnownFolded } from '#course/guides/known-passages.ts'
 import { withoutPathLinks, withPathLinks } from '#course/guides/path-links.ts'
-import { readingPath } from '#course/guides/reading-path.ts'
+import { readRoutes } from '#course/guides/routes.ts'
 import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { replaceSwitches } from '#course/switches/blocks.ts'
@@ -34,6 +35,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
 
   const guides = guidesOf(course, request.labs)
   for (const guide of guides) {
+    drafts.fill(guide, withKnownFolded)
     drafts.fill(guide, (text) => fillIncludes(text, root, stubsOf))
     drafts.fill(guide, (text) => replaceSwitches(text, root, guide, switchesText))
   }
@@ -48,10 +50,11 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
     return parseLab(lab.name, drafts.read(path), stepPagesOf(root, lab.name))
   })
   for (const lab of labs) {
-    for (const page of markdownFilesOf(root, lab.name)) drafts.fill(page, (text) => fillCore(text, page, lab, labs))
+    for (const page of markdownFilesOf(root, lab.name))
+      drafts.fill(page, (text) => fillCore(text, lab, (source) => drafts.read(source)))
   }
-  const stops = readingPath(root, labs)
-  for (const page of guidesOf(course, [])) drafts.fill(page, (text) => withPathLinks(text, page, stops))
+  const routes = readRoutes(root, labs)
+  for (const page of guidesOf(course, [])) drafts.fill(page, (text) => withPathLinks(text, page, routes))
   for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }

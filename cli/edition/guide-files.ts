@@ -6,7 +6,7 @@ import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
 import { markdownFilesOf } from '#course/guides/guide-files.ts'
 import { withPathLinks } from '#course/guides/path-links.ts'
 import { picturesOf } from '#course/guides/pictures.ts'
-import { readingPath } from '#course/guides/reading-path.ts'
+import { readRoutes } from '#course/guides/routes.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { recordingFile } from '#course/switches/blocks.ts'
 
@@ -25,9 +25,9 @@ export function guideFiles(root: string, offered: readonly Lab[]): Map<string, s
   const labs = offered.map(({ name }) => name)
   const paths = bookFiles(root, labs)
   const read = (path: string) => withoutSolutions(readFileSync(join(root, path), 'utf8'))
-  // The reading path of an edition leads only through its own labs.
-  const stops = readingPath(root, offered)
-  return new Map(paths.map((path) => [path, withPathLinks(read(path), path, stops)]))
+  // The routes of an edition lead only through its own labs.
+  const routes = readRoutes(root, offered)
+  return new Map(paths.map((path) => [path, withPathLinks(read(path), path, routes)]))
 }
 
 export function withoutSolutions(guide: string): string {

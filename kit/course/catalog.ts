@@ -62,7 +62,7 @@ export interface Core {
   readonly steps: readonly string[]
   /** What a learner has built at the end, in a few sentences. */
   readonly built: string
-  /** An edit of a line or two, and its effect in the running cluster. It is one paragraph, with code in backticks. */
+  /** A teacher's suggestion of a small edit to try in the running cluster. It is one paragraph, with code in backticks. */
   readonly edit?: string | undefined
   /** A teacher's own lab may have none. */
   readonly firstTask?: FirstTask | undefined

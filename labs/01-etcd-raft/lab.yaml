@@ -9,10 +9,6 @@ core:
   built: >-
     You have built the heart of Raft. Your members elect at most one leader in a term, and agree on one log although
     messages are lost or late. No election undoes a write that they have confirmed, and no read gets old data.
-  edit: >-
-    Watch a real election. Add `console.log('I want to lead in term', raft.term + 1)` as the first line of
-    `becomeCandidate`, and save. Once its tests have passed, all three members restart, so they need a new leader. The
-    terminal shows which member becomes a candidate, and in which term.
 steps:
   - id: "1.1"
     title: Leader election

@@ -9,11 +9,6 @@ core:
   built: >-
     You have built the heart of an API server. It finds the object that a path names, loses no update, keeps each
     watcher's cache correct, and removes a deleted object only when nothing holds it any more.
-  edit: >-
-    Take the grace period away. Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Add `return 0` as
-    the first line of `gracePeriodSeconds`, and save. The tests fail, so the kit holds this code back, but it does not
-    harm the data: load it with `npm run cluster -- load`. Now delete a pod with `--wait=false`. It vanishes at once,
-    and is never shown as Terminating. Remove the line afterwards.
 steps:
   - id: "2.1"
     title: Request paths

@@ -10,10 +10,6 @@ core:
   built: >-
     You have built the heart of a scheduler. Its queue misses no change in the cluster, its cache never promises the
     same room twice, and its cycle picks one of the best nodes on which the pod fits.
-  edit: >-
-    Pack all pods on one node. Add `return [...nodes].sort()[0]!` as the first line of `pickNode`, and save. Then type
-    `kubectl create deployment packed --image=brain-and-muscle/shop:1 --replicas=4`. `kubectl get pods -o wide` shows
-    all four on node-1, because the scores no longer count. The tests notice that, too, so remove the line afterwards.
 steps:
   - id: "3.1"
     title: Scheduling queue

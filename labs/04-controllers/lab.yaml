@@ -10,11 +10,6 @@ core:
   built: >-
     You have built controllers that heal a cluster. Their queue loses no change. They keep the right number of pods
     although their cache lags, and notice a dead node without trusting its clock.
-  edit: >-
-    Give each ReplicaSet a spare pod. Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. In
-    `reconcileReplicaSet`, add 1 to the desired number of replicas, and save. `kubectl get replicasets` shows 3
-    desired pods and 4 current ones. No object has changed, but a controller that starts compares everything again.
-    Undo the edit, and the spare pod is deleted.
 steps:
   - id: "4.1"
     title: Informers

@@ -10,10 +10,6 @@ core:
   built: >-
     You have built the decisions of a kubelet. It compares each pod with what really runs, so it can be killed at any
     moment. It restarts a crashing container less and less often, and notices a container's end even if nobody saw it.
-  edit: >-
-    See what the back-off prevents. Type `kubectl run broken --image=brain-and-muscle/shop:1 --command -- false`. This
-    container exits at once, and `kubectl get pods` soon shows CrashLoopBackOff. Now add `return 0` as the first line of `remainingMs`,
-    and save. The number of restarts rises every second or two. Remove the line, and the kubelet waits again.
 steps:
   - id: "5.1"
     title: Node registration and heartbeats

@@ -10,12 +10,6 @@ core:
   built: >-
     You have built the rules of a kube-proxy. They give a Service an address that no machine has, let clients in from
     outside, and keep a client with one pod. They change while traffic flows, and no packet sees half of a change.
-  edit: >-
-    Send all customers to one pod. This needs Docker, because simulated pods send no packets.
-    Start the shop with `kubectl apply -f kit/examples/shop/shop.yaml`. Repeat `kubectl
-    exec deploy/shop -- wget -qO- http://shop`, and different pods answer. Now add `endpoints = endpoints.slice(0, 1)`
-    as the first line of `balancingRules`, and save. From then on, the same pod always answers. Remove the line
-    afterwards.
 steps:
   - id: "6.1"
     title: Services and EndpointSlices

@@ -31,7 +31,7 @@ export const LAST_PART_FILES: readonly string[] = [
   ...LAST_PART_CHAPTERS.map(({ id }) => fileInLastPart(id)),
 ]
 
-const FOR_BUILDERS = /^ *<!-- (builder|core|end of core) -->$[\s\S]*?^ *<!-- \/\1 -->$/gm
+const BUILDER_PART = /^ *<!-- (builder|core|end of core) -->$[\s\S]*?^ *<!-- \/\1 -->$/gm
 
 /** All stops, also those in depth. An edition for the classroom may lack some of them. */
 export function readingPath(root: string, labs: readonly Lab[]): Stop[] {
@@ -56,7 +56,7 @@ export function wayOn<Place extends Pick<Stop, 'isInDepth'>>(
 }
 
 export function withoutBuilderParts(markdown: string): string {
-  return markdown.replace(FOR_BUILDERS, '')
+  return markdown.replace(BUILDER_PART, '')
 }
 
 export function fileInLastPart(id: string): string {

@@ -1,11 +1,12 @@
 /** The HTML around the book's text: a page to read, the table of contents, and the whole path as one page to print. */
 import { wayOn } from '#course/guides/reading-path.ts'
 import { escapeHtml } from '../escape-html.ts'
-import { type FramedPage, neighbours } from '../frame/page-frame.ts'
+import type { FramedPage } from '../frame/page-frame.ts'
 import { BOOK_TITLE } from '../frame/page-head.ts'
 import { type Book, type BookPage, CONTENTS_PAGE, headingOf, PRINT_PAGE, readingTime } from './book.ts'
 import type { Exit } from './exits.ts'
 import type { Term } from './mentions.ts'
+import { linksOnward } from './ways-on.ts'
 
 /** The switch is hidden until `page/answers.ts` runs. With autocomplete, Back would restore an outdated position. */
 const ANSWERS_SWITCH =
@@ -75,7 +76,7 @@ ${text.includes('<details>') ? ANSWERS_SWITCH : ''}</p>`
 ${aboveTitle(book, page, page === opening ? '' : chapter)}
 ${text.replace('</h1>', (end) => `${end}<div class="below-title">${subtitleOf(page)}${byline}</div>`)}
 ${isExtension ? '' : offerInDepth(wayOn(book.stops, page).passed)}</article>
-${neighbours(page.file, [contents, ...named, contents])}`
+${linksOnward(page, [contents, ...named, contents], book.routes)}`
 }
 
 /** People arrive at any page, so each one names the book, and leads to its beginning. @param part HTML */

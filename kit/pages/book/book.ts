@@ -7,15 +7,16 @@ import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { withAsidesFolded, withoutAsides } from '#course/guides/asides.ts'
 import type { BookChapter } from '#course/guides/book-chapters.ts'
+import { withKnownOpen } from '#course/guides/known-passages.ts'
 import {
   INDEX,
   LAST_PART,
   LAST_PART_FILES,
-  readingPath,
   type Stop,
   titleOf,
   withoutBuilderParts,
 } from '#course/guides/reading-path.ts'
+import { type Routes, readRoutes } from '#course/guides/routes.ts'
 import { type GuidePage, isOfLab, readMarkdown } from '../markdown/guide-pages.ts'
 
 export interface BookPage extends GuidePage, Omit<BookChapter, 'id' | 'question'> {
@@ -34,6 +35,7 @@ export interface Book {
   readonly extensions: readonly BookPage[]
   /** The index, unless this copy of the kit lacks it. */
   readonly appendices: readonly BookPage[]
+  readonly routes: Routes
   /** An edition has none. */
   readonly hasPuzzles: boolean
 }
@@ -47,12 +49,14 @@ const TAG_OR_ADDRESS = /<[!/a-z][^<>\n]*>|\]\([^()\s]*\)/g
 
 export function readBook(root: string, labs: readonly Lab[], guides: readonly GuidePage[]): Book {
   const twins = guides.filter((page) => labs.some((lab) => isOfLab(page, lab))).map(twinOf)
-  const pages = readingPath(root, labs).map((stop) => pageOfStop(root, stop, twins))
+  const routes = readRoutes(root, labs)
+  const pages = routes.path.map((stop) => pageOfStop(root, stop, twins))
   return {
     stops: pages,
     path: pages.filter(({ isInDepth }) => !isInDepth),
     extensions: twins.filter((twin) => !pages.some(({ file }) => file === twin.file)),
     appendices: existsSync(join(root, INDEX.source)) ? [pageOfStop(root, INDEX, twins)] : [],
+    routes,
     hasPuzzles: existsSync(join(root, 'authoring/puzzles')),
   }
 }
@@ -89,7 +93,7 @@ function pageOfStop(root: string, stop: Stop, twins: readonly BookPage[]): BookP
 }
 
 function twinOf(page: GuidePage): BookPage {
-  const markdown = withoutBuilderParts(page.markdown)
+  const markdown = withoutBuilderParts(withKnownOpen(page.markdown))
   return {
     ...page,
     file: page.file.replace('lab-', 'read-'),

@@ -41,7 +41,7 @@ export type ListedPage = Pick<GuidePage, 'file' | 'title' | 'chapter'> & {
   readonly group?: string
 }
 
-type NamedPage = Pick<GuidePage, 'file' | 'title'>
+export type NamedPage = Pick<GuidePage, 'file' | 'title'>
 
 const SECTIONS = [
   ['read.html', 'Read'],
@@ -140,13 +140,13 @@ function contents(current: string, pages: readonly ListedPage[]): string {
     .join('\n')
 }
 
-export function neighbours(current: string, pages: readonly NamedPage[]): string {
+export function neighbours(current: string, pages: readonly NamedPage[], nextWords = 'Next'): string {
   const at = pages.findIndex((page) => page.file === current)
   if (at === -1) return ''
   const link = (page: NamedPage | undefined, direction: 'prev' | 'next', words: string) =>
     page ? `<a rel="${direction}" href="${page.file}"><small>${words}</small> ${escapeHtml(page.title)}</a>` : ''
   return `<nav class="neighbours" aria-label="Previous and next page">
 ${link(pages[at - 1], 'prev', 'Previous')}
-${link(pages[at + 1], 'next', 'Next')}
+${link(pages[at + 1], 'next', nextWords)}
 </nav>`
 }

@@ -40,8 +40,8 @@ ${clusterOfLabs(labs)}
 it in a real cluster, and <a href="own-code.html">loads each file that you save</a>.
 It needs kubectl, and either Docker or the flag <code>--runtime fake</code>, which simulates the containers.
 Type all other commands in a second terminal, after the line with <code>KUBECONFIG</code> that the start prints.</p>
-<p>${escapeHtml(lab.core.edit ?? '').replace(/`([^`]+)`/g, '<code>$1</code>')}</p>
-<p>${linkToExperiment(lab, book)}</p>
+${lab.core.edit ? `<p>${escapeHtml(lab.core.edit).replace(/`([^`]+)`/g, '<code>$1</code>')}</p>` : ''}
+${linksToExperiments(lab, lastStep, book)}
 <h2>Your steps <span class="count"></span></h2>
 ${stepLists(lab)}
 <p>${onward}</p>
@@ -49,9 +49,15 @@ ${stepLists(lab)}
   return { file: endingPage(lab), title, chapter: lastStep.chapter, html }
 }
 
-function linkToExperiment({ number }: Lab, { stops }: Book): string {
-  const page = stops.find(({ file }) => file === readingPage(`${number}-experiment`))
-  return page ? `Then try this: <a href="${page.file}">${escapeHtml(page.title)}</a>.` : ''
+/** A teacher's own lab may have neither. */
+function linksToExperiments({ number }: Lab, lastStep: GuidePage, { stops }: Book): string {
+  const closing = stops.find(({ file }) => file === readingPage(`${number}-experiment`))
+  const sentences = [
+    /^#+ See it$/m.test(lastStep.markdown) &&
+      `Then try <a href="${lastStep.file}#see-it">the experiment of step ${lastStep.id}</a>.`,
+    closing && `The book has a longer one: <a href="${closing.file}">${escapeHtml(closing.title)}</a>.`,
+  ]
+  return `<p>${sentences.filter(Boolean).join(' ')}</p>`
 }
 
 /** The labs as the two halves of a cluster. Those with a finished core are marked. */

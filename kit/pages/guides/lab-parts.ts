@@ -10,7 +10,7 @@
  */
 
 import type { Lab, Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, isInCore, labAfter, timeOf, wholeComponentOf } from '#course/core.ts'
+import { coreSteps, inLearningOrder, isInCore, labAfter, timeOf } from '#course/core.ts'
 import { firstTaskSentence } from '#course/first-task.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { TO_LESSONS } from '#loading/ways-in.mjs'
@@ -67,7 +67,6 @@ function coreCard(lab: Lab, labs: readonly Lab[], offer: string): string {
   const [firstId] = lab.core.steps
   const { firstTask } = lab.core
   const time = timeOf(coreSteps(lab))
-  const whole = wholeComponentOf(lab)
   const next = labAfter(labs, lab)
   const onward = next
     ? `<a class="begin" href="lab-${next.number}.html">Go on with lab ${next.number}: ${escapeHtml(next.title)}</a>`
@@ -86,13 +85,9 @@ ${firstTask ? `<p class="unless-begun">${escapeHtml(firstTaskSentence(firstTask)
 <p>${onward}</p>
 </div>
 ${stepLists(lab)}
-<div class="unless-finished">${offer}${whole ? blankFileOffer(whole) : ''}</div>
+<div class="unless-finished">${offer}</div>
 </section>
 `
-}
-
-function blankFileOffer({ id, title }: Step): string {
-  return `<p>Do you prefer a blank file? Then write <a href="lab-${id}.html">${id} ${escapeHtml(title)}</a>.</p>`
 }
 
 function linkToLessons(chapter: Chapter | undefined): string {

@@ -26,7 +26,7 @@ const RUNS_IN_PAGE = /^labs\/\d[^/]*\/(README|guide\/.*)\.md$/
 /** Under these headings, a guide's commands run on a cluster with the learner's code. */
 const ABOUT_OWN_CODE = /^(Your first task: .*|Check your work|Your .* in a cluster)$/
 /** Under these headings, the commands are for a real cluster, so they stay as they are written. */
-const FOR_REAL_CLUSTER = /^Experiment: /
+const FOR_REAL_CLUSTER = /^(Experiment: |See it$)/
 
 /**
  * @param pages all pages of the site, for the links between them

@@ -7,13 +7,14 @@ import { bookPages } from '../book/book-pages.ts'
 import type { Exit } from '../book/exits.ts'
 import { termsOf } from '../book/mentions.ts'
 import { solutionAddress } from '../book/solution-pages.ts'
+import { linksOnward } from '../book/ways-on.ts'
 import type { Sources } from '../code/source-files.ts'
 import type { LabContent } from '../course-data/lab-data.ts'
 import { type SourcePlace, sourceAddress } from '../course-data/source-address.ts'
-import { type FramedPage, type ListedPage, neighbours } from '../frame/page-frame.ts'
+import type { FramedPage, ListedPage } from '../frame/page-frame.ts'
 import { linkIncidents } from '../incidents/incident-pages.ts'
 import { createLinkFinder } from '../markdown/code-links.ts'
-import { type GuidePage, isOfLab } from '../markdown/guide-pages.ts'
+import { type GuidePage, isOfLab, labPage } from '../markdown/guide-pages.ts'
 import { type Section, withoutParagraphsOf } from '../search/sections.ts'
 import { coreEnding } from './core-ending.ts'
 import type { CodeLinks } from './guide-links.ts'
@@ -77,13 +78,16 @@ function withNeighbours(
     const ended = labs.find(({ lab }) => page.file === `lab-${lab.core.steps.at(-1)}.html`)
     return ended ? [page, coreEnding(ended, catalog, page, book)] : [page]
   })
-  return tour.map((page) => {
+  return tour.map((page, at) => {
     if ('html' in page) return page
     const lab = catalog.find((each) => isOfLab(page, each))
     const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
     const text = texts.get(page.file)!
     const article = lab ? withLabParts(text, page.file, { lab, labs: catalog, chapters }) : text
-    const html = `<article>\n${article}</article>\n${neighbours(page.file, tour)}`
+    // The contents list the labs by number, but a builder takes them in the suggested order.
+    const nextLab = page.id?.endsWith('-questions') ? book.routes.forBuilders.get(page.id) : undefined
+    const way = nextLab ? [...tour.slice(0, at + 1), { file: labPage(nextLab.id), title: nextLab.title }] : tour
+    const html = `<article>\n${article}</article>\n${linksOnward(page, way, book.routes)}`
     if (!lab || !step) return { ...page, html }
     return {
       ...page,

@@ -19,6 +19,8 @@ import { withSwitches } from '../switches/switches-html.ts'
 export interface GuidePage {
   /** `lab-3.2.html`. All pages are in one folder. */
   readonly file: string
+  /** Of a page of a lab or of the book, such as `3.2`. */
+  readonly id?: string
   readonly title: string
   /** If set, the page shows this in the place of its first heading. The heading's anchor stays. */
   readonly question?: string | undefined
@@ -120,6 +122,7 @@ function labPages(root: string, lab: Lab): GuidePage[] {
   const pages = readLabPages(root, lab, (source) => readMarkdown(root, source).replace(ABOUT_CORE, ''))
   const chapter = pages[0]?.id === `${lab.number}.0` ? titleOf(pages[0].markdown) : `Lab ${lab.number}: ${lab.title}`
   return pages.map(({ id, source, markdown }) => ({
+    id,
     file: labPage(id),
     title: titleOf(markdown),
     chapter,

@@ -21,6 +21,10 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
 /** A passage about a cluster on the learner's machine. A page leaves it out, or folds it below the words in its mark. */
 const WITH_KIT = /^<!-- with the kit(?:: (.+))? -->$([\s\S]*?)^<!-- \/with the kit -->$/gm
 const KIT_FOLD = '<details class="with-kit"><summary>With the kit on your machine</summary>'
+/** The experiment of a core step needs a cluster on the learner's machine, too. */
+const SEE_IT = /(?<=^## See it\n)([\s\S]*?)(?=^## |^<!-- \/builder -->)/m
+const INSTEAD_OF_SEE_IT =
+  'This experiment needs a cluster on your machine. You can skip it: the tests need nothing from it.'
 /** The programs that a page's terminal lacks. */
 const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|export|LAB_MINE=1|SEED=\d+) /
 
@@ -28,6 +32,12 @@ const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|export|LAB_MINE=1|SEED=\d+) /
 export function withoutShellPhrases(markdown: string, step: string | undefined): string {
   if (step === undefined) return withKitFolded(markdown)
   if (unseenSteps[step]) return markdown
+  const [before = '', experiment, after = ''] = markdown.split(SEE_IT)
+  const folded = experiment === undefined ? '' : `\n${INSTEAD_OF_SEE_IT}\n\n${KIT_FOLD}\n${experiment}</details>\n\n`
+  return inWordsOfPage(before) + folded + inWordsOfPage(after)
+}
+
+function inWordsOfPage(markdown: string): string {
   const folded = markdown.replace(WITH_KIT, (_, instead: string | undefined, passage: string) =>
     instead ? `${instead}\n\n${KIT_FOLD}${passage}</details>` : '',
   )

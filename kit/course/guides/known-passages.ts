@@ -1,0 +1,28 @@
+/**
+ * A known passage explains what a builder has just written or read, such as the function of a first task. So it is a
+ * closed fold for builders, while the book shows it as ordinary text. It may contain headings and answers.
+ *
+ * An author writes `<!-- known: TITLE -->` and `<!-- /known -->`, and `npm run stubs` adds the fold.
+ */
+import { withAllAnswers } from './folded-answers.ts'
+
+const KNOWN = /^<!-- known: (.+) -->\n(?:<details class="known">.*\n)?([\s\S]*?)^(?:<\/details>)?<!-- \/known -->$/gm
+const ADVICE = 'part of the book, which builders may skip'
+
+export function withKnownFolded(markdown: string): string {
+  return markdown.replace(KNOWN, (_, title: string, passage: string) => {
+    const start = `<details class="known"><summary>${title} (${ADVICE})</summary>`
+    return `<!-- known: ${title} -->\n${start}\n${passage}</details><!-- /known -->`
+  })
+}
+
+export function withKnownOpen(markdown: string): string {
+  return markdown.replace(KNOWN, '$2')
+}
+
+/** A terminal has no fold within a fold. So the passage becomes one answer, in which its own answers are open. */
+export function withKnownAsAnswers(markdown: string): string {
+  return markdown.replace(KNOWN, (_, title: string, passage: string) => {
+    return `<details><summary>${title} (${ADVICE})</summary>\n${withAllAnswers(passage)}</details>`
+  })
+}

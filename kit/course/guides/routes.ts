@@ -1,0 +1,65 @@
+/**
+ * The two routes through the guides. A builder follows a lab's core, and then goes on to the next lab. A reader follows
+ * the book. The Markdown, the terminal and the site all take the way on, and its name, from here.
+ */
+import { guideSection, type Lab } from '../catalog.ts'
+import { inSuggestedOrder } from '../core.ts'
+import { readLabPages } from './guide-files.ts'
+import { readingPath, type Stop, titleOf, wayOn } from './reading-path.ts'
+
+export const FOR_BUILDERS = 'Next for builders'
+export const IN_THE_BOOK = 'Next in the book'
+
+export interface Routes {
+  /** All stops of the book. */
+  readonly path: readonly Stop[]
+  /** Where a builder goes from a page, by its id. */
+  readonly forBuilders: ReadonlyMap<string, Stop>
+}
+
+export interface Way {
+  /** "Next", if the page has only one way on. */
+  readonly label: string
+  readonly title: string
+  readonly to: Stop
+}
+
+/** @param labs an edition leads only through its own labs */
+export function readRoutes(root: string, labs: readonly Lab[]): Routes {
+  const guides = inSuggestedOrder(labs).map((lab) => ({ lab, stops: stopsOf(root, lab) }))
+  const forBuilders = new Map<string, Stop>()
+  for (const [at, { lab, stops }] of guides.entries()) {
+    const nextLab = guides.slice(at + 1).flatMap((later) => later.stops)[0]
+    const endOfCore = stops.findLast(({ id }) => lab.core.steps.includes(id))
+    for (const [index, stop] of stops.entries()) {
+      // After the last core, and after an extension, a builder stays in the lab until it has no more pages.
+      const next = (stop === endOfCore && nextLab) || stops[index + 1] || nextLab
+      if (next) forBuilders.set(stop.id, next)
+    }
+    const afterCore = endOfCore && forBuilders.get(endOfCore.id)
+    if (afterCore) forBuilders.set(`${lab.number}-experiment`, afterCore)
+  }
+  return { path: readingPath(root, labs), forBuilders }
+}
+
+/** The ways on from a page, with the builder's first. The chapters in depth come before the way that passes them by. */
+export function waysOn({ path, forBuilders }: Routes, id: string): Way[] {
+  const stop = path.find((each) => each.id === id)
+  const { next: reader, passed } = stop ? wayOn(path, stop) : { next: undefined, passed: [] }
+  const builder = forBuilders.get(id)
+  const toChapter = (label: string, to: Stop): Way => ({ label, title: to.question ?? to.title, to })
+  const toStep = (label: string, to: Stop): Way => ({ label, title: to.title, to })
+  const inDepth = passed.map((to) => toChapter('In depth, if you like', to))
+  if (builder && reader && builder.id !== reader.id) {
+    return [toStep(FOR_BUILDERS, builder), ...inDepth, toChapter(IN_THE_BOOK, reader)]
+  }
+  if (builder) return [...inDepth, toStep('Next', builder)]
+  return reader ? [...inDepth, toChapter('Next', reader)] : []
+}
+
+function stopsOf(root: string, lab: Lab): Stop[] {
+  return readLabPages(root, lab).map(({ id, source, markdown }) => {
+    const step = lab.steps.find((each) => each.id === id)
+    return { id, title: titleOf(markdown), source: step ? guideSection(lab, step) : source }
+  })
+}

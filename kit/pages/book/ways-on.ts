@@ -1,0 +1,17 @@
+/** The links at the end of a page of the book or of a lab. Each names its own route first, and then the other one. */
+import { FOR_BUILDERS, IN_THE_BOOK, type Routes, waysOn } from '#course/guides/routes.ts'
+import { escapeHtml } from '../escape-html.ts'
+import { type NamedPage, neighbours } from '../frame/page-frame.ts'
+import { type GuidePage, labPage } from '../markdown/guide-pages.ts'
+import { isReadingPage, readingPage } from './book.ts'
+
+/** @param tour the pages of the page's own route */
+export function linksOnward({ id = '', file }: GuidePage, tour: readonly NamedPage[], routes: Routes): string {
+  const [own, other, pageOf] = isReadingPage(file)
+    ? [IN_THE_BOOK, FOR_BUILDERS, labPage]
+    : [FOR_BUILDERS, IN_THE_BOOK, readingPage]
+  const way = waysOn(routes, id).find(({ label }) => label === other)
+  if (!way) return neighbours(file, tour)
+  const link = `<a href="${pageOf(way.to.id)}">${escapeHtml(way.title)}</a>`
+  return `${neighbours(file, tour, own)}\n<p class="other-route">${other}: ${link}</p>`
+}
