@@ -60,7 +60,8 @@ const SEARCH_FILLS_NODES = rows([2, ON_NODE_1], [2, ON_NODE_2], [1, /Pending/])
 const PHOTOS_WERE_TRIED = { 'kubectl patch': 'kubectl wait pod -l app=photos --for=condition=PodScheduled=false' }
 const SHOP_HAS_MOVED = /^(?=[\s\S]*Terminating .* node-2 )(?:[\s\S]*?Running .* node-1 ){3}/
 const NODE_2_IS_OPEN = { 'kubectl apply': `test -z "$(kubectl get node node-2 -o jsonpath='{.spec.taints}')"` }
-const BOTH_ENDS = /^(?=[\s\S]* 10\.\d+\.\d+\.\d+:8080 +ESTABLISHED)[\s\S]*:8080 +\S*10\.\d+\.\d+\.1:\d+ +ESTABLISHED/
+/** The server's partner is not the pod itself. */
+const BOTH_ENDS = /:80 +ESTABLISHED.*::ffff:(\S+):8080 +::ffff:(?!\1:)\S+ +ESTABLISHED/s
 const ANSWER = /Socks & Co\./
 const VISITS_ARE_SPREAD = /^(?!(.*\n)\1{5})( +10 Socks .*\n){6}$/
 
@@ -234,7 +235,7 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
         'kubectl get': [
           /cannot get resource "deployments\/scale" in API group "apps" in the namespace "socks"/,
           /cannot watch resource "pods" in API group "" at the cluster scope/,
-          /cannot get resource "namespaces\/status" in API group "" in the namespace "socks"/,
+          /cannot get resource "namespaces\/status" in API group "" at the cluster scope/,
         ],
       },
     },
