@@ -12,11 +12,11 @@ import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { editedFiles } from '#course/runner/parts/parts.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
-import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import { differences, trackChanges } from './file-changes.ts'
+import { describeLoadError } from './load-error.ts'
 import { givenFolder } from './other-saves.ts'
 import { runTests } from './run-tests.ts'
 import type { Screen } from './screen.ts'
@@ -65,7 +65,7 @@ async function untilBundled(directory: ClusterDirectory, options: CodeOptions, s
       return texts
     } catch (error) {
       if (!isInLab(error)) throw error
-      screen.say(`${paint.bad('Your code cannot be loaded.')} ${describeError(error)}`)
+      screen.say(`${paint.bad('Your code cannot be loaded.')} ${describeLoadError(error)}`)
       screen.say('The cluster starts when you have saved a repair. To give up, press Ctrl-C.\n')
     }
     while (changes().length === 0) await sleep(LOOK_EVERY_MS)
@@ -86,7 +86,7 @@ async function passesTests(lab: number, filesInUse: readonly string[], screen: S
   // One most likely has stopped in the middle of the step whose file was saved last.
   const savedMs = (file: string) => statSync(join(repositoryRoot, file), { throwIfNoEntry: false })?.mtimeMs ?? 0
   const newest = files.toSorted((a, b) => savedMs(b) - savedMs(a)).slice(0, 1)
-  const hasPassed = await runTests({ lab, files, newest, whileWaiting: 'Then the cluster starts.', screen })
+  const { hasPassed } = await runTests({ lab, files, newest, whileWaiting: 'Then the cluster starts.', screen })
   screen.say(hasPassed ? '' : paint.open(`So the cluster starts with our code for all of lab ${lab}.\n`))
   return hasPassed
 }

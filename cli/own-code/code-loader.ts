@@ -54,6 +54,8 @@ export class CodeLoader {
   #lastBundling: Promise<unknown> = Promise.resolve()
   /** The restarts that are under way. */
   readonly #restarts = new Set<{ beganMs: number }>()
+  /** The components that `stopUntilNextLoad` has stopped. Those that the learner has stopped stay down. */
+  readonly #paused = new Set<string>()
 
   constructor(directory: ClusterDirectory, options: CodeOptions, started: StartedComponents) {
     this.#directory = directory
@@ -71,6 +73,15 @@ export class CodeLoader {
   async loadedTexts(): Promise<OwnTexts> {
     await this.#lastBundling
     return this.#texts
+  }
+
+  /** Returns false if the component does not run, or if it has been stopped in this way since the last load. */
+  stopUntilNextLoad(name: string): boolean {
+    const { supervisor } = this.#started
+    if (supervisor.state().components[name]?.pid === undefined || this.#paused.has(name)) return false
+    this.#paused.add(name)
+    supervisor.stopComponent(name, 'SIGKILL')
+    return true
   }
 
   /** Those of the changed files that some program contains. */
@@ -92,11 +103,21 @@ export class CodeLoader {
     const bundling = this.#lastBundling.then(() => this.#bundle(save))
     this.#lastBundling = bundling.catch(() => {})
     const programs = await bundling
-    if (programs.length === 0) return { message: 'No component of this cluster contains this code.', hasFailed: false }
+    const paused = [...this.#paused]
+    this.#paused.clear()
+    const changed = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
+    const resumed = paused.filter((name) => !changed.includes(name) && this.#isStopped(name))
+    for (const name of resumed) this.#started.supervisor.startComponent(name)
+    const resumptions = resumed.map((name) => `${name} runs again.`)
+    if (programs.length === 0) {
+      return {
+        message: ['No component of this cluster contains this code.', ...resumptions].join(' '),
+        hasFailed: false,
+      }
+    }
 
-    const names = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
-    const stopped = names.filter((name) => this.#isStopped(name))
-    const restarted = names.filter((name) => !stopped.includes(name))
+    const stopped = changed.filter((name) => this.#isStopped(name) && !paused.includes(name))
+    const restarted = changed.filter((name) => !stopped.includes(name))
     const functions = runningFunctions(this.#directory, this.#options)
     const problem = await this.#restart(restarted, programs, signal)
 
@@ -112,7 +133,7 @@ export class CodeLoader {
       notes.push('You have written no function there yet, so our code stands in.')
     const empty = save.changed.flatMap((file) => emptyParts(file, save.texts.get(file) ?? ''))
     notes.push(...empty.map((symbol) => `Your ${symbol} is empty, so it does nothing and returns undefined.`))
-    const message = [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
+    const message = [[...sentences, ...resumptions].join(' '), ...notes.map((note) => paint.open(note))].join('\n')
     return { message, hasFailed: problem !== undefined }
   }
 

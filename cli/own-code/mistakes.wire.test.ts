@@ -64,7 +64,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     expect(output).toContain('Lab 3 (Scheduler): your code runs in 3.7.')
     expect(output).toContain('your present code of 3.7 has not passed')
     expect(output).toContain('Your SchedulingQueue runs once pop, retryLater and moveAll are written.')
-    expect(output).toContain('Your backoffMs does not run yet: our code stands in for SchedulingQueue')
+    expect(output).toContain('Your backoffMs runs once SchedulingQueue is written.')
     expect(output).toMatch(/no component of this cluster uses your code of .*6\.12 to 6\.13/)
     await ask((client) => client.create(resources.configMaps, { metadata: PRECIOUS }))
   })
@@ -157,7 +157,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     cluster.save(CYCLE, generateStubTree(root, '03-scheduler').files.get('scheduling-cycle.ts')!)
     await cluster.says(/kube-scheduler has restarted/)
     writePart(CYCLE, 'pickNode', 'return nodes[0]')
-    await cluster.says(/kube-scheduler has restarted.*\nYour pickNode does not run yet: .* for schedulePod/)
+    await cluster.says(/kube-scheduler has restarted.*\nYour pickNode runs once schedulePod is written/)
   })
 
   it('loads wrong code of lab 2 only on request, even if the rest of its step is not written', async () => {

@@ -19,6 +19,14 @@ export function emptyParts(file: string, text: string): string[] {
     .map(({ symbol }) => symbol)
 }
 
+/** The symbols of the functions and methods whose text differs between two versions of a file. */
+export function changedFunctions(file: string, before: string, after: string): string[] {
+  const earlier = declarationsIn(file, before).map(({ start, end }) => before.slice(start, end))
+  return declarationsIn(file, after)
+    .filter(({ body, start, end }) => body && !earlier.includes(after.slice(start, end)))
+    .map(({ symbol }) => symbol)
+}
+
 /**
  * Who has written a line of the running code. The learner's files come with functions that are given.
  *

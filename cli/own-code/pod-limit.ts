@@ -12,15 +12,22 @@ import { startListWatch } from '#kit/client/list-watch.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { wasRejected } from '#kubelet/given/sync/pod-end.ts'
 
-const MANY_PODS = 100
+export const MANY_PODS = 100
 const COUNT_EVERY_MS = 1_000
 
-export function watchPodCount(kubeconfig: string, hasLimit: boolean, stopping: AbortSignal): void {
+/** @param onCount gets all pods once a second */
+export function watchPodCount(
+  kubeconfig: string,
+  hasLimit: boolean,
+  stopping: AbortSignal,
+  onCount?: (pods: readonly Pod[]) => void,
+): void {
   const client = createApiClient(loadKubeconfig(kubeconfig), 'pod-count')
   const pods = startListWatch<Pod>({ client, resource: resources.pods, log: silentLog })
   const warningsFor = createPodWarnings(hasLimit)
   const timer = setInterval(() => {
     for (const warning of warningsFor(pods.list())) console.log(paint.open(warning))
+    onCount?.(pods.list())
   }, COUNT_EVERY_MS)
   stopping.addEventListener('abort', () => {
     clearInterval(timer)

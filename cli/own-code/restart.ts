@@ -19,7 +19,7 @@ const ASK_EVERY_MS = 100
 /** A request may have gone to a member of etcd that has just been killed. */
 const ANSWER_TIMEOUT_MS = 2_000
 
-/** The restart begins at once. @param signal ends the wait */
+/** The restart begins at once, also if the component is stopped. @param signal ends the wait */
 export async function restartComponent(
   directory: ClusterDirectory,
   supervisor: Supervisor,
@@ -31,7 +31,8 @@ export async function restartComponent(
   const log = directory.logFile(name)
   const logOffset = statSync(log, { throwIfNoEntry: false })?.size ?? 0
   const read = createLogReader(log, name, { files: {}, functions: [], logOffset })
-  supervisor.reloadComponent(name)
+  if (stateNow()?.stopped) supervisor.startComponent(name)
+  else supervisor.reloadComponent(name)
   while (!signal.aborted && !stateNow()?.stopped) {
     for (const { kind } of stateNow()?.pid === oldPid ? [] : read()) {
       if (kind === 'started') return undefined

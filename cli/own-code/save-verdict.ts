@@ -5,6 +5,7 @@ import {
   hasMistake,
   mistakesOf,
   type Part,
+  passedParts,
   ranOutOfTime,
   reportedProblem,
   type StepOutcome,
@@ -12,7 +13,6 @@ import {
 } from '#course/runner/outcomes/outcome.ts'
 import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
 import type { LabCode } from '#course/runner/parts/judged-code.ts'
-import { nextPart } from '#course/runner/parts/written-parts.ts'
 import { milestoneSentence } from '#course/runner/reports/first-task-report.ts'
 import { counted, listed } from '#kit/counted.ts'
 import { emptyParts } from './own-functions.ts'
@@ -36,26 +36,59 @@ export function describePlan(lab: Lab, groups: readonly (readonly Step[])[]): st
   return `Testing ${groups[0]!.length === 1 ? 'step' : 'steps'} ${names.join(', and then ')}.`
 }
 
-/** @param outcomes none has failed. Those of unfinished steps have the findings of the trials, such as `confirmed` */
-export function describeSuccesses(lab: Lab, outcomes: readonly StepOutcome[]): string[] {
+/**
+ * @param outcomes none has failed. Those of unfinished steps have the findings of the trials, such as `confirmed`
+ * @param saved the symbols of the functions that the save has changed
+ */
+export function describeSuccesses(lab: Lab, outcomes: readonly StepOutcome[], saved: readonly string[]): string[] {
   const passed = lab.steps.filter(({ id }) =>
     outcomes.some(({ step, status }) => step.id === id && status === 'passed'),
   )
   const names = namesOf(lab, passed)
   const passes = passed.length === 1 ? `Step ${names} passes its tests.` : `Steps ${names} pass their tests.`
   const unfinished = outcomes.filter(({ status }) => status !== 'passed')
-  return [...(passed.length > 0 ? [passes] : []), ...unfinished.map(describeUnfinished)]
+  return [...(passed.length > 0 ? [passes] : []), ...unfinished.map((each) => describeUnfinished(each, saved))]
 }
 
-function describeUnfinished(outcome: StepOutcome): string {
+/** About steps that only use the saved code. They must not sound like what the learner has just finished. */
+export function describeOtherSteps(lab: Lab, outcomes: readonly StepOutcome[]): string[] {
+  const steps = lab.steps.filter(({ id }) => outcomes.some(({ step }) => step.id === id))
+  if (steps.length === 0) return []
+  return [`The tests of ${namesOf(lab, steps)} use this code, too, and find no mistake in it.`]
+}
+
+function describeUnfinished(outcome: StepOutcome, saved: readonly string[]): string {
   const { lab, step, parts } = outcome
-  if (isFirstTaskDone(outcome)) {
-    const { symbol, file, line } = nextPart(parts)!
-    return `${milestoneSentence(lab)}\n    Next: ${symbol} (${file}:${line}). More: npm run lab ${lab.number}`
+  if (isFirstTaskDone(outcome)) return milestoneSentence(lab)
+  if (hasMistake(outcome)) {
+    return `Step ${step.id} is not finished, and a later test may fail. To see why: npm run lab ${step.id}`
   }
-  return hasMistake(outcome)
-    ? `Step ${step.id} is not finished, and a later test may fail. To see why: npm run lab ${step.id}`
+  const passes = describePassedParts(outcome, saved)
+  if (passes) return passes
+  const written = parts.filter(({ written, symbol }) => written && saved.includes(symbol)).map(({ symbol }) => symbol)
+  return written.length > 0
+    ? `The tests find no mistake in ${listed(written)} so far. Some of them wait for later functions.`
     : `Step ${step.id} is not finished. So far, its tests find no mistake.`
+}
+
+/** Undefined if none of the saved functions is confirmed. */
+export function describePassedParts(outcome: StepOutcome, saved: readonly string[]): string | undefined {
+  const symbols = passedParts(outcome)
+    .map(({ symbol }) => symbol)
+    .filter((symbol) => saved.includes(symbol))
+  if (symbols.length === 0) return undefined
+  return `${listed(symbols)} ${symbols.length === 1 ? 'passes its' : 'pass their'} tests.`
+}
+
+/** @param part as the terminal names it */
+export function describeSecondRound(outcome: StepOutcome, part: string): string {
+  const { step, tests } = outcome
+  return [
+    `Next: the planned second round of ${part}`,
+    `    Its comment says what to add. Until that works, step ${step.id} fails ${counted(mistakesOf(tests).length, 'test')}:`,
+    `    ${shortened(symptomOf(outcome) ?? '')}`,
+    `    To see more: npm run lab ${step.id}`,
+  ].join('\n')
 }
 
 export function describeFailure(outcome: StepOutcome): string {
@@ -85,7 +118,9 @@ function symptomOf(outcome: StepOutcome): string | undefined {
   if (test) {
     const { failure } = test
     const error = failure && failure.name !== 'AssertionError' && failure.message.split('\n')[0]
-    return `The test "${titleWithoutSource(test)}" fails${error ? `: ${error}` : '.'}`
+    // The name of a test may continue that of its suite, as in "A namespace: that is empty loses its finalizer".
+    const title = titleWithoutSource(test).replace(/: (?=(that|whose) )/, ' ')
+    return `The test "${title}" fails${error ? `: ${error}` : '.'}`
   }
   const problem = reportedProblem(outcome)
   if (problem) return `${problem.name}: ${problem.message.split('\n')[0]}`

@@ -11,6 +11,7 @@ import { CodeLoader } from './code-loader.ts'
 import { followOwnCode } from './follow-logs.ts'
 import { watchOtherSaves } from './other-saves.ts'
 import { watchPodCount } from './pod-limit.ts'
+import { CONTROLLERS, CONTROLLERS_LAB, createRunawayGuard } from './runaway.ts'
 import { createScreen } from './screen.ts'
 import { type SaveWatch, watchSaves } from './watch-saves.ts'
 
@@ -36,7 +37,11 @@ export async function showOwnCode(flags: UpFlags): Promise<Pick<BootOptions, 'te
       )
       started.controlSocket?.onLoadRequest(() => loadAll(watches))
       watchOtherSaves(labs, screen, started.stopping)
-      watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping)
+      const controllers = {
+        loaded: () => watches[labs.indexOf(CONTROLLERS_LAB)]?.loaded(),
+        stopUntilNextLoad: () => loader.stopUntilNextLoad(CONTROLLERS),
+      }
+      watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping, createRunawayGuard(controllers, screen))
     }
     const showNews = followOwnCode(directory, () => started.supervisor.state().components, watch, screen)
     const timer = setInterval(() => loader?.holdsOutput || showNews(), FOLLOW_EVERY_MS)

@@ -4,17 +4,34 @@
  *
  * These runs give no points, and write no pass note, because the tests with Docker are left out.
  */
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
-import { isNotBegun, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { hasMistake, isNotBegun, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { readLabCode, runPartTrials } from '#course/runner/parts/part-trials.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
+import { dueSecondRound } from '#course/runner/parts/second-round.ts'
+import { rows } from '#course/runner/reports/failure-report.ts'
+import { startDiagnosticSearch } from '#course/runner/session/diagnostic-rows.ts'
 import { judgeSteps, judgeWithStandIns } from '#course/runner/session/judge-steps.ts'
+import { passedLastTime, prepareVerdicts } from '#course/runner/session/known-verdicts.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
 import { filesLoadedBy } from '#course/runner/verdict/loaded-files.ts'
+import { indent, PAGE_WIDTH } from '#course/terminal/layout.ts'
+import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
-import { describeFailure, describePlan, describeSuccesses, explainFailure, hasFailed } from './save-verdict.ts'
+import { leadAfterSave, namePart, stepAtWork } from './lead.ts'
+import {
+  describeFailure,
+  describeOtherSteps,
+  describePassedParts,
+  describePlan,
+  describeSecondRound,
+  describeSuccesses,
+  explainFailure,
+  hasFailed,
+} from './save-verdict.ts'
 
 export interface TestJob {
   readonly lab: number
@@ -22,57 +39,110 @@ export interface TestJob {
   readonly files: readonly string[]
   /** Those of them whose steps come first. Default: all. */
   readonly newest?: readonly string[]
+  /** The symbols of the functions that have changed. */
+  readonly functions?: readonly string[]
+  /** The name of the running cluster. Without it, the result does not say what is next. */
+  readonly cluster?: string
+  readonly hasColours?: boolean
+}
+
+export interface TestResult {
+  /** All tests have run, and have found no mistake. */
+  readonly hasPassed: boolean
+  /** A test has shown that the code is wrong. One that is skipped, or runs out of time, has not. */
+  readonly hasMistake: boolean
+  /** What the learner should do next, if the tests have passed. */
+  readonly lead?: string | undefined
 }
 
 export type TestMessage =
-  | { readonly kind: 'plan' | 'success' | 'failure'; readonly text: string }
-  | { readonly kind: 'done'; readonly hasPassed: boolean }
+  | { readonly kind: 'plan' | 'note' | 'failure'; readonly text: string }
+  | ({ readonly kind: 'done' } & TestResult)
 
-const { lab: labNumber, files: saved, newest = saved }: TestJob = JSON.parse(process.argv[2]!)
-const lab: Lab = readCatalog().find(({ number }) => number === labNumber)!
+const job: TestJob = JSON.parse(process.argv[2]!)
+const { files: saved, newest = saved, functions = [] } = job
+const lab: Lab = readCatalog().find(({ number }) => number === job.lab)!
+const paint = createPaint(job.hasColours ?? false)
+const keepVerdicts = prepareVerdicts(root, lab)
 const code = readLabCode(root, lab)
 const steps = lab.steps.map(withoutContainerTests).filter((step) => isBegun(step) && usesSavedFile(step))
-await send({ kind: 'done', hasPassed: steps.length === 0 || (await testSteps()) })
+// A newer save has made this run useless, or the cluster has stopped.
+const unwanted = new AbortController()
+process.once('disconnect', () => unwanted.abort())
+await send({ kind: 'done', ...(steps.length === 0 ? { hasPassed: true, hasMistake: false } : await testSteps()) })
 process.exit()
 
-async function testSteps(): Promise<boolean> {
+async function testSteps(): Promise<TestResult> {
   // The learner waits for the steps that they are working on. If one fails, the others would only repeat that.
   const first = steps.filter((step) => hasFileOf(newest, step))
   const groups = [first, steps.filter((step) => !first.includes(step))].filter((group) => group.length > 0)
   await send({ kind: 'plan', text: describePlan(lab, groups) })
   const runner = await createLabRunner([{ lab, steps }], { watchesLoops: true })
-  // A newer save has made this run useless, or the cluster has stopped.
-  process.once('disconnect', () => runner.stop())
+  unwanted.signal.addEventListener('abort', () => runner.stop())
   const whileWanted: LabRunner = {
     ...runner,
     run: async (...all) => (process.connected ? runner.run(...all) : 'stopped'),
   }
-  let hasPassed = true
-  for (const group of groups) hasPassed &&= await testGroup(whileWanted, group)
+  const passedBefore = passedLastTime(root, lab)
+  const outcomes: StepOutcome[] = []
+  for (const group of groups) {
+    if (!outcomes.some(hasFailed)) outcomes.push(...(await testGroup(whileWanted, group, group === groups[0])))
+  }
   await runner.close()
-  return hasPassed
+  if (outcomes.length < steps.length || outcomes.some(hasFailed)) {
+    const isWrong = (each: StepOutcome) => Boolean(each.otherFault) || (hasMistake(each) && !ranOutOfTime(each))
+    return { hasPassed: false, hasMistake: outcomes.filter(hasFailed).some(isWrong) }
+  }
+  const atWork = stepAtWork(outcomes.slice(0, groups[0]!.length), passedBefore)
+  return { hasPassed: true, hasMistake: false, lead: atWork && (await leadAfter(atWork)) }
 }
 
-/** Returns whether all these steps are free of mistakes. */
-async function testGroup(runner: LabRunner, group: readonly Step[]): Promise<boolean> {
+async function leadAfter(outcome: StepOutcome): Promise<string | undefined> {
+  if (!job.cluster) return undefined
+  const directory = clusterDirectory(job.cluster, root)
+  return (await leadAfterSave(outcome, { root, directory, paint, signal: unwanted.signal })).join('\n')
+}
+
+/** Sends the results. If the run is stopped, some outcomes are missing. */
+async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boolean): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = []
   for (const judged of await judgeSteps(root, runner, group)) {
     const outcome = await judgeWithStandIns(root, runner, judged)
     // The trials tell which parts of an unfinished step are right.
     outcomes.push(outcome.status === 'begun' && !hasFailed(outcome) ? await examine(runner, outcome) : outcome)
   }
+  keepVerdicts(outcomes)
   const successes = outcomes.filter((outcome) => !hasFailed(outcome))
-  for (const text of describeSuccesses(lab, successes)) await send({ kind: 'success', text })
+  const texts = isFirst ? describeSuccesses(lab, successes, functions) : describeOtherSteps(lab, successes)
+  for (const text of texts) await send({ kind: 'note', text })
 
   // As in the report of `npm run lab`, one failure is explained. It comes last, so that it stays on the screen.
   const failures = outcomes.filter(hasFailed)
   const shown = failures.find(({ otherFault }) => !otherFault) ?? failures[0]
-  if (!shown) return outcomes.length === group.length
-  const others = failures.filter((outcome) => outcome !== shown)
-  const explanation = explainFailure(await examine(runner, shown), code).map((line) => `    ${line}`)
-  for (const other of others) await send({ kind: 'failure', text: describeFailure(other) })
-  await send({ kind: 'failure', text: [describeFailure(shown), ...explanation].join('\n') })
-  return false
+  if (!shown) return outcomes
+  const diagnosticSearch = hasMistake(shown) ? startDiagnosticSearch(root, lab, shown.step, unwanted.signal) : undefined
+  const examined = await examine(runner, shown)
+  for (const other of failures.filter((outcome) => outcome !== shown)) {
+    await send({ kind: 'failure', text: describeFailure(other) })
+  }
+  await sendFailure(examined)
+  const diagnostics = rows((await diagnosticSearch?.rows(examined, paint)) ?? [], paint, PAGE_WIDTH)
+  if (diagnostics.length > 0) await send({ kind: 'note', text: indent(diagnostics, 4).join('\n') })
+  return outcomes
+}
+
+async function sendFailure(outcome: StepOutcome): Promise<void> {
+  const part = dueSecondRound(outcome)
+  if (part) {
+    const passes = describePassedParts(outcome, functions)
+    if (passes) await send({ kind: 'note', text: passes })
+    await send({ kind: 'note', text: describeSecondRound(outcome, namePart(part, paint)) })
+  } else {
+    await send({
+      kind: 'failure',
+      text: [describeFailure(outcome), ...indent(explainFailure(outcome, code), 4)].join('\n'),
+    })
+  }
 }
 
 /** Adds what `npm run lab` finds out after the tests: the harm that a mistake does, and the part at fault. */

@@ -12,12 +12,18 @@ import { describeError } from '#kit/contracts/log.ts'
 import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import type { CodeLoader, LoadResult, Save } from './code-loader.ts'
 import { differences, nameFiles, trackChanges } from './file-changes.ts'
+import { describeLoadError } from './load-error.ts'
+import { type LoadedLab, testWhenAsked } from './loaded-lab.ts'
+import { changedFunctions } from './own-functions.ts'
 import { runTests } from './run-tests.ts'
 import type { Screen } from './screen.ts'
+import type { TestJob } from './test-process.ts'
 
 export interface SaveWatch {
   /** Loads the lab's files without waiting for their tests. Resolves with undefined if the cluster has them already. */
   loadAnyway(): Promise<LoadResult | undefined>
+  /** Undefined while a load is under way. */
+  loaded(): LoadedLab | undefined
 }
 
 export interface WatchContext {
@@ -43,6 +49,10 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   let seen = textsAtStart
   /** A file stays here until a run of its tests has come to its end. */
   const untested = new Set<string>()
+  /** The texts that the last such run has tested. */
+  let tested = textsAtStart
+  const untestedLab = () => testWhenAsked(lab, loader, () => current.signal)
+  let loadedLab = untestedLab()
   let current = new AbortController()
   /** The load that is under way. */
   let loading: Promise<LoadResult> | undefined
@@ -69,7 +79,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
         screen.say(`\n${heading} ${result.message}`)
       }
     } catch (error) {
-      const message = `${paint.bad(`It is not loaded, and ${whatRuns()}.`)}\n${describeError(error)}`
+      const message = `${paint.bad(`It is not loaded, and ${whatRuns()}.`)}\n${describeLoadError(error)}`
       if (!signal.aborted) screen.pin(folder, `\n${heading} ${message}`)
       return { message, hasFailed: true }
     }
@@ -83,6 +93,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     const result = await own.finally(() => {
       if (loading === own) loading = undefined
     })
+    if (!loading) loadedLab = untestedLab()
     if (testsFirst && !started.stopping.aborted) recordAccepted(directory, lab, save.texts)
     return result
   }
@@ -93,19 +104,39 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     // A mistake in a file that no component contains must not hold back the later saves of other files.
     const files = [...new Set([...saved, ...loader.filesInUse(save)])]
     const whileWaiting = `To load it without waiting: ${loadCommand}`
-    const hasPassed = await runTests({ lab, files, newest: saved, whileWaiting, screen, signal })
+    const { hasPassed, lead } = await runTests({ ...jobFor(files, save), newest: saved, whileWaiting, screen, signal })
     // The tests have read the disk, so their result is about these texts only if nothing was saved since.
     if (isOutdated(signal)) return
-    if (hasPassed) screen.say((await load(save, signal)).message)
-    else screen.pin(folder, paint.open(`So it is not loaded, and ${whatRuns()}. To load it anyway: ${loadCommand}`))
+    tested = save.texts
+    if (!hasPassed) {
+      screen.pin(folder, paint.open(`So it is not loaded, and ${whatRuns()}. To load it anyway: ${loadCommand}`))
+      return
+    }
+    const { message, hasFailed } = await load(save, signal)
+    screen.say(message)
+    if (lead && !hasFailed && !signal.aborted) screen.say(lead)
   }
 
-  async function testAfterLoad({ changed }: Save, signal: AbortSignal): Promise<void> {
-    for (const file of changed) untested.add(file)
+  async function testAfterLoad(save: Save, signal: AbortSignal): Promise<void> {
+    for (const file of save.changed) untested.add(file)
     if (untested.size === 0) return
-    await sleep(TESTS_WAIT_MS, undefined, { signal })
-    await runTests({ lab, files: [...untested], screen, signal })
-    if (!signal.aborted) untested.clear()
+    const testing = sleep(TESTS_WAIT_MS, undefined, { signal }).then(() =>
+      runTests({ ...jobFor([...untested], save), screen, signal }),
+    )
+    // A mistake may also be in a step that this save has not touched.
+    const wholeLab = loadedLab
+    const hasMistake = testing.then((result) => result.hasMistake).catch(() => false)
+    if (!signal.aborted) loadedLab = { hasMistake: async () => (await hasMistake) || wholeLab.hasMistake() }
+    const { lead } = await testing
+    if (signal.aborted) return
+    untested.clear()
+    tested = save.texts
+    if (lead) screen.say(lead)
+  }
+
+  function jobFor(files: readonly string[], { texts }: Save): TestJob {
+    const functions = files.flatMap((file) => changedFunctions(file, tested.get(file) ?? '', texts.get(file) ?? ''))
+    return { lab, files, functions, cluster: directory.name }
   }
 
   function whatRuns(): string {
@@ -148,6 +179,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     current.abort()
   })
   return {
+    loaded: () => (loading ? undefined : loadedLab),
     async loadAnyway() {
       const earlier = await loading?.catch(() => undefined)
       // A save just before the request is part of it, and no newer one.

@@ -19,6 +19,8 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
 import { heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
+import { leadAtStart } from '../own-code/lead.ts'
+import { describeLoadError } from '../own-code/load-error.ts'
 import { shellWord, useKubeconfig } from '../user-shell.mjs'
 
 export interface StartupResult {
@@ -92,6 +94,9 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     '',
   ]
   const isReady = faults.length === 0
+  // The small components are written in lessons, which lead the way themselves.
+  const labs = flags.watch && isReady ? parseMine(flags.mine).filter((lab) => !flags.small?.includes(lab)) : []
+  const lead = leadAtStart(repositoryRoot, labs, paint)
   const heading = isReady
     ? `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}.`
     : `${paint.bad('The cluster does not work as it should.')} It stays up for a closer look.`
@@ -102,7 +107,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     paint.strong(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
     '',
     ...(otherCluster ? [paint.open(otherCluster), ''] : []),
-    ...(isReady ? thingsToTry : []),
+    ...(isReady && lead.length === 0 ? thingsToTry : []),
     `Logs: ${relative(process.cwd(), directory.logs)}${sep}    Stop: ${flags.detach ? asOwner(`npm run cluster -- down${name}`) : 'Ctrl-C'}`,
   ]
   const container = readJsonFile<ClusterState>(directory.stateFile)?.container
@@ -116,6 +121,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     lines.push(paint.open(line))
   if (flags.watch)
     lines.push('', 'Save a file of your lab, and the cluster loads it. This terminal shows what it does.')
+  lines.push(...lead)
   for (const fault of faults) lines.push('', paintFault(fault))
   console.log(lines.join('\n'))
 }
@@ -136,6 +142,6 @@ export function failureOf(directory: ClusterDirectory, result: BootResult & { re
 
 /** Why a step before the start of the components failed. */
 export function explainThrown(error: unknown): string {
-  const [message = '', ...more] = explained(error, 'The start').split('\n')
+  const [message = '', ...more] = explained(describeLoadError(error), 'The start').split('\n')
   return [paint.bad(`The cluster could not be started: ${message}`), ...more].join('\n')
 }

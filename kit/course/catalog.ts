@@ -14,6 +14,8 @@ export interface Step {
   readonly points: number
   /** An estimate, which `npm run stubs` writes. A teacher's own step may have none. */
   readonly hours?: number | undefined
+  /** How much there is to write, counted in our solution. `npm run stubs` writes this, too. */
+  readonly size?: { readonly functions: number; readonly lines: number }
   /** The step is advanced. */
   readonly star: boolean
   /**
@@ -136,11 +138,13 @@ export function parseLab(name: string, yaml: string, pages: ReadonlyMap<string, 
     }
     if (typeof step.title !== 'string') throw wrong(`step ${id}: title is missing`)
     if (typeof step.points !== 'number' || !(step.points > 0)) throw wrong(`step ${id}: points must be a number`)
+    const { functions, lines } = record(step.size ?? {}, () => wrong(`step ${id}: size must be a mapping`))
     return {
       id,
       title: step.title,
       points: step.points,
       hours: typeof step.hours === 'number' ? step.hours : undefined,
+      ...(typeof functions === 'number' && typeof lines === 'number' && { size: { functions, lines } }),
       star: step.star === true,
       ...(step.whole === true && { whole: true }),
       ...(step.encore === true && { encore: true }),

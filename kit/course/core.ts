@@ -2,10 +2,12 @@
  * The way through a lab: first its core, and then whichever extensions one likes. The terminal, the pages and the guides
  * all take the order and the words from here.
  */
+import { counted } from '#kit/counted.ts'
 import { courseSteps, type Lab, type Step } from './catalog.ts'
 
 /** The numbers of the labs, in the order that we suggest to builders. The book reads them from 1 to 6. */
 const SUGGESTED_ORDER = [3, 4, 5, 6, 2, 1]
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
 export function isInCore(lab: Lab, step: Step): boolean {
   return lab.core.steps.includes(step.id)
@@ -47,9 +49,10 @@ export function labAfter(labs: readonly Lab[], lab: Lab): Lab | undefined {
   return ordered[ordered.findIndex(({ number }) => number === lab.number) + 1]
 }
 
-/** Runs the learner's code of a lab in a real cluster. */
-export function startCommand({ number }: Lab): string {
-  return `npm start -- --mine ${number} --watch`
+/** Runs the learner's code of these labs in a real cluster. */
+export function startCommand(...labs: readonly Lab[]): string {
+  const numbers = labs.map(({ number }) => number).sort()
+  return `npm start -- --mine ${numbers.join()} --watch`
 }
 
 /** "about 3 hours". Empty if the steps have no estimate. */
@@ -64,9 +67,19 @@ export function aboutHours(hours: number): string {
   return hours === 1 ? 'about 1 hour' : `about ${hours < 15 ? hours : Math.floor(hours)} hours`
 }
 
-/** "Step 2 of the 4 in the core, about 3 hours" */
+/** "six functions, about 30 lines". Empty if the step has not been counted. */
+export function sizeOf({ size, whole }: Step): string {
+  if (!size) return ''
+  const { functions, lines } = size
+  const amount = `about ${counted(lines < 10 ? lines : Math.round(lines / 5) * 5, 'line')}`
+  // In a whole component, the learner chooses the functions.
+  if (whole) return amount
+  return `${NUMBER_WORDS[functions] ?? functions} ${functions === 1 ? 'function' : 'functions'}, ${amount}`
+}
+
+/** "Step 2 of the 4 in the core: six functions, about 30 lines" */
 export function placeInLab(lab: Lab, step: Step): string {
-  return [kindOf(lab, step), timeOf([step])].filter((text) => text !== '').join(', ')
+  return [kindOf(lab, step), sizeOf(step)].filter((text) => text !== '').join(': ')
 }
 
 function kindOf(lab: Lab, step: Step): string {

@@ -44,10 +44,13 @@ describe('--small', () => {
     writeFileSync(small.layoutFile, '{}')
     claimDirectory(small, true)
     expect(() => claimDirectory(small, false)).toThrow('Add --small')
-    expect([big, small].map(startCommand)).toEqual(['npm start -- --name big', 'npm start -- --small --name demo'])
+    expect([big, small].map((each) => startCommand(each))).toEqual([
+      'npm start -- --name big',
+      'npm start -- --small --name demo',
+    ])
     writeFileSync(big.stateFile, JSON.stringify({ mine: '3,4', small: [3, 5], runtime: 'fake' }))
     writeFileSync(small.stateFile, JSON.stringify({ mine: 'all', small: [1, 2, 3, 4, 5, 6], runtime: 'docker' }))
-    expect([big, small].map(startCommand)).toEqual([
+    expect([big, small].map((each) => startCommand(each))).toEqual([
       'npm start -- --small 3,5 --name big --mine 3,4 --runtime fake',
       'npm start -- --small --name demo --mine all',
     ])

@@ -37,9 +37,12 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
   writeFileSync(join(root, 'small'), 'The data of this cluster is that of "npm start -- --small".\n')
 }
 
-/** The command that starts this cluster again. While it has a state file, the command runs the same code as now. */
-export function startCommand(directory: ClusterDirectory): string {
-  const { mine, watch, small, runtime } = readJsonFile<ClusterState>(directory.stateFile) ?? {}
+/**
+ * The command that starts this cluster again. While it has a state file, the command runs the same code as now, unless
+ * `changes` name other code.
+ */
+export function startCommand(directory: ClusterDirectory, changes?: Pick<ClusterState, 'mine' | 'watch'>): string {
+  const { mine, watch, small, runtime } = { ...readJsonFile<ClusterState>(directory.stateFile), ...changes }
   const isSmall = hasSmallData(directory)
   const flags: string[] = []
   if (isSmall) flags.push('--small')

@@ -241,7 +241,7 @@ describe('A start', () => {
   )
 
   labTest(
-    'that has to wait says why, and for how long',
+    'says why it has to wait, and for how long',
     {
       scenario: 'A container has crashed for the second time. Three seconds later, the kubelet wants to start it.',
       rule: 'The message has the whole delay, the container and the pod. retryAfterMs is the rest of the delay.',

@@ -24,9 +24,12 @@ export function toAddress(address: string, service: ServicePortInfo, about: stri
 
 /**
  * `-m statistic --mode random --probability 0.33333333349`: matches this share of the packets, chosen at random. The
- * kernel keeps 31 bits of the number.
+ * kernel keeps 31 bits of the number. Throws if it is infinite, as after a division by zero.
  */
 export function withProbability(probability: number): string {
+  if (Math.abs(probability) === Number.POSITIVE_INFINITY) {
+    throw new RangeError(`withProbability needs a number from 0 to 1, but got ${probability}. Did you divide by zero?`)
+  }
   const kept = Math.round(probability * 2 ** 31) / 2 ** 31
   return `-m statistic --mode random --probability ${kept.toFixed(11)}`
 }

@@ -1,5 +1,5 @@
 /** The two moments of a lab's first task that get a report of their own: before it is begun, and when it is done. */
-import type { FirstTask, Lab } from '../../catalog.ts'
+import type { FirstTask, Lab, Step } from '../../catalog.ts'
 import { startCommand } from '../../core.ts'
 import { firstTaskSentence } from '../../first-task.ts'
 import { padEnd } from '../../terminal/layout.ts'
@@ -10,18 +10,25 @@ import type { Row } from './difference.ts'
 import type { Block } from './failure-report.ts'
 import { printedLines } from './printed-output.ts'
 import { testFilesRow } from './test-rows.ts'
+import type { RunningCluster } from './what-next.ts'
 
 const COMMAND_WIDTH = 31
 
 /** What a newcomer sees: one thing to do, in the place of all that there is to write. */
-export function firstTaskBlocks(outcome: StepOutcome, task: FirstTask, paint: Paint, watching: boolean): Block[] {
+export function firstTaskBlocks(
+  outcome: StepOutcome,
+  task: FirstTask,
+  cluster: RunningCluster | undefined,
+  paint: Paint,
+  watching: boolean,
+): Block[] {
   const { lab, step, parts } = outcome
   const part = parts.find(({ symbol }) => symbol === task.part) ?? parts[0]!
   const watch = commandRow('Test it', `npm run lab ${step.id} -- --watch`, 'at each save', paint)
   const rows: Row[] = [
     ['Write', [paint.strong(part.symbol), placeOf(part, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'read this first', paint),
-    ...clusterRows(lab, paint),
+    ...clusterRows(lab, cluster, paint),
     watching ? ['Test it', 'Save the file, and the tests run.'] : watch,
     testFilesRow(outcome, paint),
     ['If stuck', watching ? 'Press h for a hint.' : [paint.link(`npm run hint ${step.id}`)]],
@@ -51,19 +58,31 @@ export function milestoneSentence({ core }: Lab): string {
   return `Your first task is done: ${core.firstTask?.part} passes its tests.`
 }
 
+/** Where to see what the first task has repaired. Without an experiment in the cluster, the step's demo shows it. */
+export function cureOf({ core }: Lab, { id }: Step, paint: Paint): string {
+  if (!core.firstTask?.clusterNeeds) return paint.link(`npm run lab ${id} -- --demo`)
+  return `${paint.link(`npm run guide ${id}`)}, point 5 of "Your first task"`
+}
+
 /** For `milestoneBlocks` in a terminal. */
-export function onwardRows({ lab, step }: StepOutcome, nextLab: Lab | undefined, paint: Paint): Row[] {
+export function onwardRows(
+  { lab, step }: StepOutcome,
+  nextLab: Lab | undefined,
+  cluster: RunningCluster | undefined,
+  paint: Paint,
+): Row[] {
   const otherTask = nextLab?.core.firstTask ? [nextLab] : []
   return [
+    ['The cure', [cureOf(lab, step, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'explains the whole step', paint),
-    ...clusterRows(lab, paint),
+    ...clusterRows(lab, cluster, paint),
     ...otherTask.map(({ number }) => commandRow('Or', `npm run lab ${number}`, "the next lab's first task", paint)),
   ]
 }
 
-function clusterRows(lab: Lab, paint: Paint): Row[] {
+function clusterRows(lab: Lab, cluster: RunningCluster | undefined, paint: Paint): Row[] {
   const needs = lab.core.firstTask?.clusterNeeds
-  return needs ? [commandRow('See it run', startCommand(lab), `optional; needs ${needs}`, paint)] : []
+  return needs && !cluster ? [commandRow('See it run', startCommand(lab), `optional; needs ${needs}`, paint)] : []
 }
 
 function commandRow(label: string, command: string, remark: string, paint: Paint): Row {

@@ -2,7 +2,7 @@
 
 import { counted } from '#kit/counted.ts'
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
-import { timeOf } from '../../core.ts'
+import { sizeOf, timeOf } from '../../core.ts'
 import { FIRST_TASK_DONE } from '../../first-task.ts'
 import { indent, printable, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -94,7 +94,9 @@ export function stepReport(
 
 /** The first line of `stepReport`. The trials may change all others, because they choose the test to show. */
 export function verdictLine(outcome: StepOutcome, paint: Paint, width: number): string {
-  return outcomeLine(outcome, summary(outcome), paint, width)
+  // Above the work that is to be done, its size says more than its hours, which the list of steps has.
+  const size = outcome.status === 'not begun' && !lacksFile(outcome) && sizeOf(outcome.step)
+  return outcomeLine(outcome, size || summary(outcome), paint, width)
 }
 
 /** What the mistake does to a cluster: the outcome first, then the part at fault, and then the run. */

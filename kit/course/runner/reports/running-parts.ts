@@ -131,8 +131,9 @@ function whyIdle(root: string, parts: readonly RunningPart[]): string[] {
     }
     const callers = ourCallers(root, name, unwritten)
     if (callers.length === 0) return runs ? [] : `Nothing in this cluster calls your ${name}.`
-    const howFar = runs ? 'gets only some of its calls' : 'does not run yet'
-    return `Your ${name} ${howFar}: our code stands in for ${listed(callers)}, and calls our ${name}.`
+    const sentence = `Your ${name} runs once ${listed(callers)} ${callers.length === 1 ? 'is' : 'are'} written.`
+    // Other code can call it, too, but perhaps only in a rare situation.
+    return runs ? `${sentence} Until then, it gets few calls or none.` : sentence
   })
   return [...new Set(sentences)]
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
-import { endOfCore, endOfStep, restOfLab } from './what-next.ts'
+import { endOfCore, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
 const labs = readCatalog()
@@ -16,20 +16,46 @@ describe.each(labs)('lab $number', (lab) => {
     expect(text).toContain(`npm run lab ${wholeComponentOf(lab)!.id} `)
   })
 
-  it('leads from each step of the core to the one that is open', () => {
-    for (const [index, next] of core.slice(1).entries()) {
-      expect(endOfStep(lab, core[index]!, next, paint, false).join('\n')).toContain(`Next: npm run lab ${next.id} `)
-    }
-    expect(endOfStep(lab, core.at(-1)!, core[0], paint, true).join('\n')).toContain(`npm run lab ${core[0]!.id} `)
+  const nextLab = labAfter(labs, lab)
+  const watching = (...watchedLabs: number[]): RunningCluster => ({
+    watchedLabs,
+    stop: 'Ctrl-C',
+    startWith: (more) => `npm start with ${more.join()}`,
+  })
+  const ending = (cluster?: RunningCluster) => endOfCore(lab, { nextLab, cluster, experiment: core.at(-1) }, paint, 76)
+
+  it('leads from a step to its experiment and to the next step, and offers a cluster only if none runs', () => {
+    const end = (cluster?: RunningCluster) =>
+      endOfStep(lab, core[0]!, { nextStep: core[1], cluster, experiment: core[0] }, paint, false).join('\n')
+    expect(end()).toContain(`Next: npm run lab ${core[1]!.id} `)
+    expect(end()).toContain(`npm run guide ${core[0]!.id}, under "See it"`)
+    expect(end()).toContain('npm start')
+    expect(end(watching(lab.number))).not.toContain('npm start')
   })
 
   it('ends its core with what one has built, the command that runs it, and what comes next', () => {
-    const lines = endOfCore(lab, labAfter(labs, lab), paint, 76)
-    const text = lines.join(' ')
+    const text = ending().join(' ')
     expect(text).toContain(lab.core.built)
-    expect(text).toContain(`npm start -- --mine ${lab.number}`)
+    expect(text).toContain(`npm start -- --mine ${lab.number} --watch  `)
     expect(/Next +npm run lab (\d)/.exec(text)?.[1]).toBe({ 3: '4', 4: '5', 5: '6', 6: '2', 2: '1' }[lab.number])
     expect(text).toContain('other steps')
-    expect(lines.filter((line) => line.length > 78)).toEqual([])
+    expect(ending().filter((line) => line.length > 78 && !line.includes('`'))).toEqual([])
   })
+
+  it.runIf(nextLab)('asks for a restart at the end of its core only if the cluster lacks the next lab', () => {
+    const commands = (cluster: RunningCluster) =>
+      ending(cluster)
+        .join('\n')
+        .match(/npm start.*/g)
+    expect(commands(watching(lab.number))).toEqual([`npm start with ${lab.number},${nextLab!.number}`])
+    expect(ending(watching(lab.number)).join(' ')).toContain('(Ctrl-C)')
+    expect(commands(watching(lab.number, nextLab!.number))).toBeNull()
+  })
+})
+
+it("shows a teacher's own edit at the end of a core", () => {
+  const lab = { ...labs[0]!, core: { ...labs[0]!.core, edit: 'Remove a line.' } }
+  const lines = endOfCore(lab, { nextLab: undefined, cluster: undefined, experiment: undefined }, paint, 76)
+  expect(lines).toContain('Try it  Remove a line.')
+  expect(lines.join(' ')).not.toContain('See it')
 })

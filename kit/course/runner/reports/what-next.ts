@@ -1,10 +1,27 @@
 /** What lies ahead: after a lab's first task, and after a step, a core or a lab that passes. */
 import type { Lab, Step } from '../../catalog.ts'
-import { coreSteps, isInCore, startCommand, stepAfter, timeOf, wholeComponentOf } from '../../core.ts'
+import { coreSteps, startCommand, timeOf, wholeComponentOf } from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { STAR, scoreOf } from './lab-report.ts'
+
+/** A cluster that runs in the learner's folder. */
+export interface RunningCluster {
+  /** The labs whose saves it loads. */
+  readonly watchedLabs: readonly number[]
+  /** The keys or the command that stop it. */
+  readonly stop: string
+  /** The command that starts it again, with the learner's code of these labs, too. */
+  startWith(labs: readonly number[]): string
+}
+
+/** What the advice after a step depends on. */
+export interface Onward {
+  readonly cluster: RunningCluster | undefined
+  /** The step to whose experiment it points. */
+  readonly experiment: Step | undefined
+}
 
 export function restOfLab(lab: Lab, paint: Paint): string[] {
   const time = timeOf(coreSteps(lab))
@@ -15,41 +32,60 @@ export function restOfLab(lab: Lab, paint: Paint): string[] {
   ]
 }
 
-export function endOfCore(lab: Lab, next: Lab | undefined, paint: Paint, width: number): string[] {
+export function endOfCore(
+  lab: Lab,
+  { nextLab, cluster, experiment }: Onward & { readonly nextLab: Lab | undefined },
+  paint: Paint,
+  width: number,
+): string[] {
+  const row = (label: string, text: string) => `${paint.quiet(label.padEnd(8))}${text}`
   const offer = (label: string, command: string, text: string) =>
-    `${paint.quiet(label.padEnd(8))}${padEnd(paint.link(command), 22)} ${text}`
-  const length = lab.steps.length - lab.core.steps.length
+    row(label, `${padEnd(paint.link(command), 20)} ${text}`)
+  const rows: string[] = []
+  if (!cluster) rows.push(row('Run it', `${paint.link(startCommand(lab))}   needs Docker and kubectl`))
+  else if (!isWatching(cluster, lab))
+    rows.push(row('Run it', stopFirst(cluster)), row('', paint.link(cluster.startWith([lab.number]))))
+  if (experiment) rows.push(offer('See it', `npm run guide ${experiment.id}`, `has an experiment, under "See it"`))
+  if (lab.core.edit)
+    rows.push(...wrap(lab.core.edit, width - 8).map((line, index) => row(index === 0 ? 'Try it' : '', line)))
+  if (nextLab) rows.push(offer('Next', `npm run lab ${nextLab.number}`, nextLab.title))
+  if (nextLab && !isWatching(cluster, nextLab)) {
+    const command = cluster?.startWith([lab.number, nextLab.number]) ?? startCommand(lab, nextLab)
+    const stop = cluster ? ` ${stopFirst(cluster)}` : ''
+    const text = `Your code of lab ${lab.number} can keep running beside that of lab ${nextLab.number}.${stop}`
+    rows.push(...[...wrap(text, width - 8), paint.link(command)].map((line) => row('', line)))
+  }
+  const others = lab.steps.length - lab.core.steps.length
+  if (others > 0) rows.push(offer(nextLab ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${others} other steps`))
   return [
     paint.good(`You have finished the core of lab ${lab.number}.`),
     ...(lab.core.built ? wrap(lab.core.built, width) : []),
     '',
-    offer('Run it', startCommand(lab), 'a real cluster; needs Docker and kubectl'),
-    offer('Try it', `npm run guide ${lab.core.steps.at(-1)}`, 'ends with an experiment for that cluster'),
-    ...(next ? [offer('Next', `npm run lab ${next.number}`, next.title)] : []),
-    ...(length > 0 ? [offer(next ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${length} other steps`)] : []),
+    ...rows,
   ]
 }
 
 /** No step is open, but one may lack a tool. */
-export function endOfLab(lab: Lab, outcomes: readonly StepOutcome[], paint: Paint): string[] {
+export function endOfLab(
+  lab: Lab,
+  outcomes: readonly StepOutcome[],
+  cluster: RunningCluster | undefined,
+  paint: Paint,
+): string[] {
   const star = outcomes.some(({ step }) => step.star) ? [paint.quiet(STAR)] : []
   if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...star]
   return [
     `${paint.good(`All ${outcomes.length} steps pass:`)} ${scoreOf(outcomes)}.`,
-    `${paint.link(startCommand(lab))} starts a cluster that runs your code of this lab.`,
+    ...(cluster ? [] : [`${paint.link(startCommand(lab))} starts a cluster that runs your code of this lab.`]),
     ...star,
   ]
 }
 
-/**
- * The line that matters most comes first.
- *
- * @param openInCore the first step of the core that does not pass
- */
+/** The line that matters most comes first. */
 export function endOfStep(
   lab: Lab,
   step: Step,
-  openInCore: Step | undefined,
+  { nextStep, cluster, experiment }: Onward & { readonly nextStep: Step | undefined },
   paint: Paint,
   watching: boolean,
 ): string[] {
@@ -59,19 +95,29 @@ export function endOfStep(
     const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
     return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(step.star ? [] : [start])]
   }
-  const after = stepAfter(lab, step)
-  const following = (isInCore(lab, step) && openInCore) || after
-  const [key, command, what] = following
-    ? ['n', `npm run lab ${following.id}`, following.title]
+  const [key, command, what] = nextStep
+    ? ['n', `npm run lab ${nextStep.id}`, nextStep.title]
     : ['a', `npm run lab ${lab.number}`, 'the whole lab']
-  const onward = `${paint.link(watching && following === after ? key : command)}  ${what}`
-  const start = `${paint.link(startCommand(lab))} runs your code in a real cluster.`
+  const onward = `${paint.link(watching ? key : command)}  ${what}`
   const next = `${passes}   Next: ${onward}`
   return [
     ...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]),
+    ...(experiment ? [experimentOffer(experiment, paint)] : []),
     explanationOffer(step, paint),
-    start,
+    ...(cluster ? [] : [`${paint.link(startCommand(lab))} runs your code in a real cluster.`]),
   ]
+}
+
+export function experimentOffer({ id }: Step, paint: Paint): string {
+  return `See it in the cluster: ${paint.link(`npm run guide ${id}`)}, under "See it"`
+}
+
+export function isWatching(cluster: RunningCluster | undefined, { number }: Lab): boolean {
+  return cluster?.watchedLabs.includes(number) ?? false
+}
+
+function stopFirst({ stop }: RunningCluster): string {
+  return `Stop the running cluster (${stop}), and start it again:`
 }
 
 export function explanationOffer({ id }: Step, paint: Paint): string {

@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { TO_LESSONS } from '#loading/ways-in.mjs'
-import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
-import { isInCore, labAfter } from '../../core.ts'
+import { type Lab, namesOf, type Step } from '../../catalog.ts'
+import { coreSteps, isInCore } from '../../core.ts'
 import { firstTaskIn } from '../../first-task.ts'
 import { indent, spread, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -35,11 +35,14 @@ import {
   endOfLab,
   endOfStep,
   explanationOffer,
+  type RunningCluster,
   restOfLab,
 } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import type { DiagnosticSearch } from './diagnostic-rows.ts'
+import { hasExperiment } from './experiment.ts'
 import { importWarningLines } from './import-warnings.ts'
+import { findNextLab, findNextStep } from './next-step.ts'
 import type { Session } from './session.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -51,8 +54,7 @@ export interface Results {
   readonly outcomes: readonly StepOutcome[]
   /** The steps that pass now, and did not pass in the last run. */
   readonly newlyGreen: readonly StepOutcome[]
-  /** The first core step that does not pass yet. */
-  readonly openInCore: Step | undefined
+  readonly cluster: RunningCluster | undefined
   readonly isLabUntouched: boolean
   /** Undefined if no test has run. */
   readonly runner: LabRunner | undefined
@@ -63,7 +65,7 @@ export interface Results {
 /** @param shown the step that the report is about. Undefined if a whole lab has none that is open */
 export async function tellResults(shown: StepOutcome | undefined, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, paint, width, say } = session
-  const { outcomes } = results
+  const { outcomes, cluster } = results
   // The lab's points and its other steps would only dwarf the first task.
   const isAtStart = shown !== undefined && isAtFirstTask(shown) && earned(outcomes) === 0
   const score = steps.length > 1 && shown && !isAtStart ? paint.quiet(scoreOf(outcomes)) : ''
@@ -73,7 +75,7 @@ export async function tellResults(shown: StepOutcome | undefined, session: Sessi
   say(otherOutputReport(others, paint, width))
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
-    say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
+    say([...indent(endOfLab(lab, outcomes, cluster, paint), 2), ''])
     return
   }
 
@@ -90,11 +92,12 @@ function isAtFirstTask({ lab, step, status, parts }: StepOutcome): boolean {
 
 async function tellOpenStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, wantsDemo, lessonPlace, watching, signal, paint, width, line, say } = session
-  const { outcomes, openInCore, isLabUntouched, runner, diagnosticSearch } = results
+  const { outcomes, cluster, isLabUntouched, runner, diagnosticSearch } = results
   const isUntouched = shown.status === 'not begun' && shown.tests.length === 0 && !lacksFile(shown)
-  if (steps.length > 1 && !openInCore && isUntouched) {
+  const isCoreFinished = coreSteps(lab).every((step) => outcomes.some((each) => each.step === step && isSettled(each)))
+  if (steps.length > 1 && isCoreFinished && isUntouched) {
     writeLastRun(root, shown, outcomes)
-    say(coreEnding(session))
+    say(coreEnding(coreSteps(lab).at(-1), session, cluster))
     return
   }
 
@@ -109,7 +112,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
   // For somebody who has finished another step, it is no longer the first task.
   if (task && isUntouched && (isLabUntouched || steps.length === 1)) {
     writeLastRun(root, shown, outcomes)
-    say(linesOf(firstTaskBlocks(shown, task, paint, watching)))
+    say(linesOf(firstTaskBlocks(shown, task, cluster, paint, watching)))
     if (isLabUntouched) say(lessonsOffer(root, lab, paint))
     return
   }
@@ -117,7 +120,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
   if (isFirstTaskDone(shown)) {
     writeLastRun(root, shown, outcomes)
     diagnosticSearch?.end()
-    const onward = onwardRows(shown, labAfter(readCatalog(root), lab), paint)
+    const onward = onwardRows(shown, findNextLab(root, lab), cluster, paint)
     say(linesOf(milestoneBlocks(shown, paint, width - 4, onward)))
     say([...indent(restOfLab(lab, paint), 2), ''])
     return
@@ -141,8 +144,8 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
 }
 
 async function tellSettledStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
-  const { root, lab, steps, wantsDemo, watching, paint, width, say } = session
-  const { outcomes, newlyGreen, openInCore } = results
+  const { root, lab, steps, wantsDemo, watching, signal, paint, width, say } = session
+  const { outcomes, newlyGreen, cluster } = results
   writeLastRun(root, shown, outcomes)
   say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
   if (shown.status !== 'passed') return
@@ -155,11 +158,14 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
   const playsDemo = wantsDemo || newlyGreen.includes(shown)
   const demo = playsDemo ? await playDemo(shown.step, session) : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
-  if (!isWholeLab && !openInCore && isInCore(lab, shown.step)) {
-    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(session)])
+  const nextStep = shown.step.whole ? undefined : await findNextStep(root, lab, shown.step, signal)
+  if (signal?.aborted) return
+  if (!isWholeLab && !nextStep && isInCore(lab, shown.step)) {
+    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(shown.step, session, cluster)])
     return
   }
-  const end = isWholeLab ? endOfLab(lab, outcomes, paint) : endOfStep(lab, shown.step, openInCore, paint, watching)
+  const onward = { nextStep, cluster, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
+  const end = isWholeLab ? endOfLab(lab, outcomes, cluster, paint) : endOfStep(lab, shown.step, onward, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
   if (demo.length > 0) return
@@ -174,8 +180,11 @@ function playDemo(step: Step, { root, lab, paint, width, signal, showProgress }:
   return demoReport(root, lab, step, { paint, width, rows: process.stdout.rows || undefined, signal })
 }
 
-function coreEnding({ root, lab, paint, width }: Session): string[] {
-  return [...indent(endOfCore(lab, labAfter(readCatalog(root), lab), paint, width - 4), 2), '']
+/** @param last the step that has finished the core */
+function coreEnding(last: Step | undefined, session: Session, cluster: RunningCluster | undefined): string[] {
+  const { root, lab, paint, width } = session
+  const experiment = last && hasExperiment(root, lab, last) ? last : undefined
+  return [...indent(endOfCore(lab, { nextLab: findNextLab(root, lab), cluster, experiment }, paint, width - 4), 2), '']
 }
 
 function standInLines(step: Step, { root, lab, paint, width }: Session): string[] {

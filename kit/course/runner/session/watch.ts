@@ -7,13 +7,14 @@ import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { listOwnFiles } from '#loading/own-files.ts'
 import { courseSteps, type Lab, type Step } from '../../catalog.ts'
-import { inLearningOrder, stepAfter } from '../../core.ts'
+import { inLearningOrder } from '../../core.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { nextHint, openedHints } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
 import { runLabOnce } from './lab-session.ts'
+import { firstOpenStep, stepsAhead } from './next-step.ts'
 
 /**
  * Looking at the files' times finds every change, on every system, however an editor writes: notifications of the file
@@ -134,7 +135,7 @@ export async function watchLab(
     onKey((key) => {
       if (key === 'q' || key === '\u0003' || key === '\u0004') quit()
       else if (key === '\r' || key === '\n' || key === 'r') startOver()
-      else if (key === 'n') whenIdle(() => choose([nextStep(lab, outcomes, steps)]))
+      else if (key === 'n') whenIdle(() => choose([nextStep(root, lab, outcomes, steps)]))
       else if (key === 'a') whenIdle(() => choose(courseSteps(lab)))
       else if (key === 'h') whenIdle(hint)
       else if (key === 'd') whenIdle(showDemo)
@@ -172,12 +173,15 @@ function changedFiles(before: ReadonlyMap<string, number>, now: ReadonlyMap<stri
   return paths.filter((path) => !areSameFiles || before.get(path) !== now.get(path))
 }
 
-/** The next step: the first one that does not pass, or else the one after the last that ran. */
-function nextStep(lab: Lab, outcomes: readonly StepOutcome[], steps: readonly Step[]): Step {
+/** In a whole lab, this is the first step that does not pass. After a core, the extensions follow. */
+function nextStep(root: string, lab: Lab, outcomes: readonly StepOutcome[], steps: readonly Step[]): Step {
   const open = firstOpen(lab, outcomes)
   const last = steps.at(-1)!
   if (open && steps.length > 1) return open
-  return stepAfter(lab, last) ?? last
+  const order = inLearningOrder(lab)
+  const later = order.slice(order.indexOf(last) + 1)
+  // The learner may leave a step that does not pass, and must not be led back to another one that they have left.
+  return firstOpenStep(root, lab, open ? later : [...stepsAhead(lab, last), ...later]) ?? last
 }
 
 /** A step that is begun comes first, as in the report. */

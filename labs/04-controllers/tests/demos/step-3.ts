@@ -107,6 +107,23 @@ export const newNeighbour: FigureDemo = {
   },
 }
 
+export const ownPods: FigureDemo = {
+  about: 'The shop asks for 3 pods, and has created them. Now its ReplicaSet looks at them again.',
+  lanes: ['pod', 'its owner', 'the shop'],
+  tests: ['keeps its own pods, adopts'],
+  play(show) {
+    const pods = ['a', 'b', 'c'].map((name) => ownPod(name))
+    const { claimed } = claim(owner, owner.spec?.selector, pods)
+    const counted = pods.filter(({ metadata }) => claimed.some((each) => each.metadata.name === metadata.name))
+    for (const each of pods) {
+      const harm = !counted.includes(each)
+      show({ cells: [each.metadata.name, 'the shop', harm ? 'does not count it' : 'counts it'], harm })
+    }
+    if (counted.length === pods.length) return 'The shop counts its three pods, and creates no more.'
+    return `The shop counts ${counted.length} of its own 3 pods, so it will create more and more.`
+  },
+}
+
 export const thirdPod: FigureDemo = {
   about: 'The shop asks for 3 pods, and has two healthy ones. In each row, the namespace has a different third pod.',
   lanes: ['the third pod', 'its owner', 'new pods'],

@@ -1,0 +1,117 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeEach, describe, expect, it } from 'vitest'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { coreSteps, labAfter } from '#course/core.ts'
+import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { readParts } from '#course/runner/parts/parts.ts'
+import { prepareVerdicts } from '#course/runner/session/known-verdicts.ts'
+import { generateStubTree } from '#course/stubs/stub-tree.ts'
+import { createPaint } from '#course/terminal/paint.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
+import { leadAfterSave, leadAtStart } from './lead.ts'
+import { describeSuccesses } from './save-verdict.ts'
+
+const paint = createPaint(false)
+const labs = readCatalog()
+const root = mkdtempSync(join(tmpdir(), 'lead-'))
+const directory = clusterDirectory('demo', root)
+cpSync(join(repositoryRoot, 'solutions'), join(root, 'solutions'), { recursive: true })
+for (const { name } of labs) {
+  const isNeeded = (path: string) => !/[/\\](src|tests|given|lessons)$/.test(path)
+  cpSync(join(repositoryRoot, 'labs', name), join(root, 'labs', name), { recursive: true, filter: isNeeded })
+}
+const stubs = new Map(labs.map((lab) => [lab, generateStubTree(root, lab.name).files]))
+
+beforeEach(() => {
+  rmSync(join(root, '.lab'), { recursive: true, force: true })
+  for (const [lab, files] of stubs) writeFiles(join(root, 'labs', lab.name, 'src'), files)
+})
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** Marks the first parts of a step as written, and returns an outcome in which the tests confirm them. */
+function write(lab: Lab, step: Step, count = Number.POSITIVE_INFINITY): StepOutcome {
+  for (const { file, symbol } of readParts(root, lab, step).slice(0, count)) {
+    const call = new RegExp(`NotImplemented(?=\\(\\s*'${step.id}',\\s*'${symbol}')`)
+    writeFiles(root, [[file, readFileSync(join(root, file), 'utf8').replace(call, 'Error')]])
+  }
+  const parts = readParts(root, lab, step)
+  const confirmed = parts.filter(({ written }) => written)
+  const outcome = { lab, step, tests: [], parts, confirmed, status: count < parts.length ? 'begun' : 'passed' } as const
+  prepareVerdicts(root, lab)([outcome])
+  return outcome
+}
+
+async function leadAfter(outcome: StepOutcome, mine = String(outcome.lab.number)): Promise<string> {
+  const state = { supervisorPid: process.pid, components: {}, mine, watch: true, runtime: 'fake' }
+  writeFiles(directory.root, [['state.json', JSON.stringify(state)]])
+  return (await leadAfterSave(outcome, { root, directory, paint })).join('\n')
+}
+
+describe.each(labs)('in lab $number, the terminal', (lab) => {
+  const [first, second, ...later] = coreSteps(lab) as [Step, Step, ...Step[]]
+  const writeLine = (step: Step) => new RegExp(`npm run guide ${step.id}\\n +Write: \\S+ \\(labs/\\S+\\.ts:\\d+\\)$`)
+
+  it('names the first task at the start, and later the function at which one has stopped', () => {
+    const lead = () => leadAtStart(root, [lab.number], paint).join('\n')
+    expect(lead()).toMatch(writeLine(first))
+    expect(lead()).toContain(`Write: ${lab.core.firstTask!.part} `)
+    write(lab, first)
+    expect(lead()).toMatch(writeLine(second))
+  })
+
+  it('says where to see the cure of the first task, before the next function', async () => {
+    const cure = lab.number >= 3 ? `npm run guide ${first.id}, point 5 .*` : `npm run lab ${first.id} -- --demo`
+    expect(await leadAfter(write(lab, first, 1))).toMatch(new RegExp(`^See the cure: ${cure}\\nNext: \\S+ \\(labs/`))
+  })
+
+  it('leads from a step to the next one, and never to a finished one', async () => {
+    expect(await leadAfter(write(lab, second))).toMatch(writeLine(first))
+    expect(await leadAfter(write(lab, first))).toMatch(writeLine(later[0]!))
+  })
+
+  it('ends the core with what one has built, and the command that keeps this code running', async () => {
+    const lead = await leadAfter(
+      coreSteps(lab)
+        .map((step) => write(lab, step))
+        .at(-1)!,
+    )
+    const next = (labAfter(labs, lab) ?? labs[2]!).number
+    expect(lead.replaceAll('\n', ' ')).toContain(lab.core.built)
+    expect(lead).toMatch(new RegExp(`Next +npm run lab ${next} `))
+    const mine = [lab.number, next].sort().join()
+    expect(lead.match(/npm start.*/g)).toEqual([`npm start -- --name demo --mine ${mine} --watch --runtime fake`])
+  })
+})
+
+describe('the terminal', () => {
+  const [scheduler, controllers] = [labs[2]!, labs[3]!]
+  const finishCore = (lab: Lab) => coreSteps(lab).map((step) => write(lab, step))[0]!
+
+  it('says that the saved function passes, and names the next one with its file and line', async () => {
+    const outcome = write(scheduler, coreSteps(scheduler)[0]!, 2)
+    expect(describeSuccesses(scheduler, [outcome], ['portsCollide'])).toEqual(['portsCollide passes its tests.'])
+    const [, file, line] = /^Next: hasFreePorts \((.*):(\d+)\)$/.exec(await leadAfter(outcome))!
+    expect(readFileSync(join(root, file!), 'utf8').split('\n')[Number(line) - 1]).toContain('throw new NotImplemented')
+  })
+
+  it('does not end a core while one of its steps fails', async () => {
+    const outcome = finishCore(scheduler)
+    prepareVerdicts(root, scheduler)([{ step: coreSteps(scheduler)[1]!, status: 'wrong' }])
+    expect(await leadAfter(outcome)).toMatch(/Next: step 3\.2, .* does not pass yet.*npm run lab 3\.2$/)
+  })
+
+  it('keeps the earlier labs in the command', async () => {
+    expect(await leadAfter(finishCore(controllers), '3,4')).toContain('--mine 3,4,5 ')
+  })
+
+  it('goes on without a restart if the cluster has the next lab, and skips a lab that is finished', async () => {
+    finishCore(controllers)
+    const lead = await leadAfter(finishCore(scheduler), '3,4,5')
+    expect(lead).not.toContain('npm start')
+    expect(lead).toContain('Write: decideStart')
+  })
+})

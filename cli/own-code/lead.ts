@@ -1,0 +1,95 @@
+/** What the terminal of `npm start -- --watch` says to do next: at the start, and after a save without a mistake. */
+import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { courseSteps, type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { coreSteps, inLearningOrder, inSuggestedOrder, isInCore, sizeOf } from '#course/core.ts'
+import { firstTaskIn, firstTaskSentence } from '#course/first-task.ts'
+import { isNotBegun, type Part, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
+import { readParts } from '#course/runner/parts/parts.ts'
+import { nextPart } from '#course/runner/parts/written-parts.ts'
+import { cureOf } from '#course/runner/reports/first-task-report.ts'
+import { endOfCore, experimentOffer } from '#course/runner/reports/what-next.ts'
+import { hasExperiment } from '#course/runner/session/experiment.ts'
+import { findNextLab, findNextStep, firstOpenStep } from '#course/runner/session/next-step.ts'
+import { runningCluster } from '#course/runner/session/running-cluster.ts'
+import { PAGE_WIDTH } from '#course/terminal/layout.ts'
+import type { Paint } from '#course/terminal/paint.ts'
+
+export interface Leading {
+  readonly root: string
+  readonly directory: ClusterDirectory
+  readonly paint: Paint
+  readonly signal?: AbortSignal
+}
+
+/** All cores come before any extension. Empty if these labs are finished. */
+export function leadAtStart(root: string, mine: readonly number[], paint: Paint): string[] {
+  const labs = inSuggestedOrder(readCatalog(root)).filter(({ number }) => mine.includes(number))
+  const allSteps = (lab: Lab) => inLearningOrder(lab).filter((step) => courseSteps(lab).includes(step))
+  for (const stepsOf of [coreSteps, allSteps]) {
+    for (const lab of labs) {
+      const step = firstOpenStep(root, lab, stepsOf(lab))
+      if (step) return nextStepLines(root, lab, step, paint)
+    }
+  }
+  return []
+}
+
+/**
+ * Of the steps that have a saved file, the one that the learner is working on.
+ *
+ * @param outcomes in the lab's order
+ * @param passedBefore the steps that passed before this save
+ */
+export function stepAtWork(outcomes: readonly StepOutcome[], passedBefore: readonly Step[]): StepOutcome | undefined {
+  const passed = outcomes.filter(({ status }) => status === 'passed')
+  const newlyPassed = passed.findLast(({ step }) => passedBefore.every(({ id }) => id !== step.id))
+  return newlyPassed ?? outcomes.find(({ status }) => status === 'begun') ?? passed.at(-1) ?? outcomes[0]
+}
+
+/** @param outcome has no mistake */
+export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Promise<string[]> {
+  const { root, directory, paint, signal } = leading
+  const { lab, step, status, parts } = outcome
+  if (status !== 'passed') {
+    const part = nextPart(parts)
+    const cure = isFirstTaskDone(outcome) ? [`See the cure: ${cureOf(lab, step, paint)}`] : []
+    return part ? [...cure, `Next: ${namePart(part, paint)}`] : []
+  }
+  if (step.whole) return [`Next: ${paint.link('npm run lab small')} shows what is left.`]
+
+  const next = await findNextStep(root, lab, step, signal)
+  const experiment = hasExperiment(root, lab, step) ? [experimentOffer(step, paint)] : []
+  if (next) return [...experiment, ...nextStepLines(root, lab, next, paint)]
+  if (!isInCore(lab, step)) return [...experiment, `Next: ${paint.link('npm run lab')} shows what is left.`]
+
+  const nextLab = findNextLab(root, lab)
+  const cluster = await runningCluster(root, directory)
+  const ending = endOfCore(
+    lab,
+    { nextLab, cluster, experiment: experiment.length > 0 ? step : undefined },
+    paint,
+    PAGE_WIDTH,
+  )
+  const isLoaded = nextLab && cluster?.watchedLabs.includes(nextLab.number)
+  return ['', ...ending, ...(isLoaded ? ['', ...leadAtStart(root, [nextLab.number], paint)] : [])]
+}
+
+export function namePart({ symbol, file, line }: Part, paint: Paint): string {
+  return `${paint.strong(symbol)} (${paint.link(line === undefined ? file : `${file}:${line}`)})`
+}
+
+function nextStepLines(root: string, lab: Lab, step: Step, paint: Paint): string[] {
+  const parts = readParts(root, lab, step)
+  const part = nextPart(parts)
+  const named = `step ${step.id}, ${step.title}`
+  if (!part) return [`Next: ${named}. It does not pass yet. To see why: ${paint.link(`npm run lab ${step.id}`)}`]
+
+  const task = isNotBegun(parts) ? firstTaskIn(lab, step) : undefined
+  const size = isNotBegun(parts) && sizeOf(step)
+  return [
+    task ? firstTaskSentence(task) : `Next: ${named}${size ? ` (${size})` : ''}`,
+    `    Guide: ${paint.link(`npm run guide ${step.id}`)}`,
+    `    Write: ${namePart(parts.find(({ symbol }) => symbol === task?.part) ?? part, paint)}`,
+  ]
+}

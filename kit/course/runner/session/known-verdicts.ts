@@ -1,0 +1,69 @@
+/**
+ * Whether a step has passed when its tests last ran, in `npm run lab` or in a cluster under `--watch`. So either of them
+ * knows what the learner has finished in the other. This only chooses advice, and gives no points.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeFiles } from '#kit/system/file-tree.ts'
+import type { Lab, Step } from '../../catalog.ts'
+import { makeNote } from '../../passes/make-note.ts'
+import { readCode, readNotes } from '../../passes/note-file.ts'
+import { hashOfCode, isCurrent } from '../../passes/pass-note.ts'
+import type { StepOutcome } from '../outcomes/outcome.ts'
+import { isSettled } from '../reports/lab-report.ts'
+
+/** By the id of a step. The hash is that of the code that was tested. */
+type Verdicts = Record<string, { readonly hash: string; readonly passes: boolean } | undefined>
+
+type Judged = Pick<StepOutcome, 'step' | 'status' | 'leftOutBy'>
+
+/** Call it before the tests run, and its result afterwards, because the learner may save a file in between. */
+export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Judged[]) => void {
+  const texts = readCode(root, lab.name)
+  return (outcomes) => {
+    const judged = outcomes.filter(({ status, leftOutBy }) => status !== 'not begun' && !leftOutBy)
+    if (judged.length === 0) return
+    const verdicts = readVerdicts(root, lab)
+    for (const each of judged) verdicts[each.step.id] = { hash: hashOf(lab, each.step, texts), passes: isSettled(each) }
+    try {
+      writeFiles(root, [[fileOf(lab), JSON.stringify(verdicts)]])
+    } catch {
+      // The tests also run in a folder that is not writable.
+    }
+  }
+}
+
+/** The returned function answers undefined for a step whose present code has not been tested. */
+export function knownVerdicts(root: string, lab: Lab): (step: Step) => boolean | undefined {
+  const texts = readCode(root, lab.name)
+  const verdicts = readVerdicts(root, lab)
+  const notes = readNotes(root, lab.name).filter((note) => isCurrent(note, (path) => texts.get(path)))
+  return (step) => {
+    const verdict = verdicts[step.id]
+    if (verdict?.hash === hashOf(lab, step, texts)) return verdict.passes
+    return notes.some((note) => note.step === step.id) ? true : undefined
+  }
+}
+
+/** The steps that passed when they last ran, even if their code has changed since. */
+export function passedLastTime(root: string, lab: Lab): Step[] {
+  const verdicts = readVerdicts(root, lab)
+  return lab.steps.filter(({ id }) => verdicts[id]?.passes)
+}
+
+function hashOf(lab: Lab, step: Step, texts: ReadonlyMap<string, string>): string {
+  return hashOfCode(JSON.stringify(makeNote(step, lab.steps, texts).files))
+}
+
+/** A damaged file counts as none. */
+function readVerdicts(root: string, lab: Lab): Verdicts {
+  try {
+    return { ...JSON.parse(readFileSync(join(root, fileOf(lab)), 'utf8')) }
+  } catch {
+    return {}
+  }
+}
+
+function fileOf({ name }: Lab): string {
+  return `.lab/verdicts/${name}.json`
+}
