@@ -16,7 +16,7 @@ import { fillCore } from './core-in-guide.ts'
 import { fillFigures } from './guide-figures.ts'
 import type { Course } from './read-course.ts'
 import { fillReadme } from './readme.ts'
-import { fillHours } from './step-hours.ts'
+import { fillHours, fillSizes } from './step-hours.ts'
 import { fillTeachingPage } from './teaching-page.ts'
 
 interface TextsRequest {
@@ -47,6 +47,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
     const path = `labs/${lab.name}/lab.yaml`
     const pages = readLabPages(root, lab, (source) => withoutPathLinks(drafts.read(source)))
     drafts.fill(path, (yaml) => fillHours(yaml, root, lab, pages, stubsOf(lab.name).tasks))
+    drafts.fill(path, (yaml) => fillSizes(yaml, root, lab, stubsOf(lab.name).tasks))
     return parseLab(lab.name, drafts.read(path), stepPagesOf(root, lab.name))
   })
   for (const lab of labs) {

@@ -1,5 +1,5 @@
 /**
- * Estimates the hours of each step, and writes them into `lab.yaml`: an edition has no solutions to count.
+ * Writes the size of each step, and an estimate of its hours, into `lab.yaml`: an edition has no solutions to count.
  *
  * The work is to read the guide, to write the code, and to follow the rules that the tests check. Chores do not count.
  */
@@ -17,6 +17,22 @@ const RULES_PER_HOUR = 12
 
 /** From the id of a step to its points, and the hours below them. */
 const HEAD_OF_STEP = /^( {2}- id: "([\d.]+)"\n(?:.*\n)*? {4}points: .*\n)(?: {4}hours: .*\n)?/gm
+/** From the id of a step to its files, and the size below them. */
+const FILES_OF_STEP = /^( {2}- id: "([\d.]+)"\n(?:.*\n)*? {4}files:.*\n(?: {6}.*\n)*)(?: {4}size: .*\n)?/gm
+const LINE_OF_CODE = /^\s*[^\s/*]/gm
+
+/** Returns the text of the lab's `lab.yaml` with the number of functions and lines that each step asks for. */
+export function fillSizes(yaml: string, root: string, lab: Lab, tasks: readonly Task[]): string {
+  const solutionOf = readSolution(root, lab.name, tasks)
+  return yaml.replace(FILES_OF_STEP, (_, head: string, id: string) => {
+    const { parts, helpers } = solutionOf(id)
+    const functions = tasks.filter(({ step, isChore }) => step === id && !isChore).length
+    const code = [...parts, ...helpers].map(({ text }) => text).join('\n')
+    // The stub has the first and the last line of each function.
+    const lines = Math.max(1, count(code, LINE_OF_CODE) - 2 * functions)
+    return `${head}    size: { functions: ${functions}, lines: ${lines} }\n`
+  })
+}
 
 /** Returns the text of the lab's `lab.yaml` with today's estimates, rounded to half an hour. */
 export function fillHours(
@@ -35,9 +51,7 @@ export function fillHours(
     const own = tasks.filter((task) => task.step === step.id)
     const rules = step.tests.flatMap((path) => rulesOf(read(path))).filter((rule) => !isAboutChores(rule, own))
     return (
-      count(guide, /\S+/g) / WORDS_PER_HOUR +
-      count(code, /^\s*[^\s/*]/gm) / LINES_PER_HOUR +
-      rules.length / RULES_PER_HOUR
+      count(guide, /\S+/g) / WORDS_PER_HOUR + count(code, LINE_OF_CODE) / LINES_PER_HOUR + rules.length / RULES_PER_HOUR
     )
   }
   return yaml.replace(HEAD_OF_STEP, (_, head: string, id: string) => {

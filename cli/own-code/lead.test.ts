@@ -98,10 +98,27 @@ describe('the terminal', () => {
     expect(readFileSync(join(root, file!), 'utf8').split('\n')[Number(line) - 1]).toContain('throw new NotImplemented')
   })
 
+  it('names the experiment of a finished step before the next step with its size, if the guide has one', async () => {
+    const [first] = coreSteps(scheduler) as [Step]
+    const leadWith = (markdown: string) => {
+      writeFiles(root, [['guide.md', markdown]])
+      return leadAfter(write(scheduler, { ...first, guide: 'guide.md' }))
+    }
+    expect(await leadWith('# 3.3\n\n## See it\n')).toMatch(
+      /^See it .*npm run guide 3\.3.*\nNext: step 3\.2, .* \(six functions, about \d+ lines\)\n/,
+    )
+    expect(await leadWith('# 3.3\n')).toMatch(/^Next: step 3\.2/)
+  })
+
   it('does not end a core while one of its steps fails', async () => {
     const outcome = finishCore(scheduler)
     prepareVerdicts(root, scheduler)([{ step: coreSteps(scheduler)[1]!, status: 'wrong' }])
     expect(await leadAfter(outcome)).toMatch(/Next: step 3\.2, .* does not pass yet.*npm run lab 3\.2$/)
+  })
+
+  it('goes on with a step that is begun, also if one before it is not', () => {
+    write(scheduler, coreSteps(scheduler)[2]!, 1)
+    expect(leadAtStart(root, [3], paint).join('\n')).toContain('Write: SchedulingQueue.add ')
   })
 
   it('keeps the earlier labs in the command', async () => {

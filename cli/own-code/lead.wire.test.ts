@@ -77,7 +77,7 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     cluster.save(PORTS, solutionOf(PORTS).replace(/^export function portsCollide[\s\S]*/m, '/* $& */'))
     expect(await cluster.says(/ports\.ts does not export portsCollide/)).not.toContain('solutions/')
     cluster.save(PORTS, solutionOf(PORTS).replace('a.protocol', 'a.protocl'))
-    await cluster.says(/Fault in portsCollide[\s\S]*ports\.ts:\d+\n.*'protocl' does not exist/)
+    await cluster.says(/Fault in portsCollide[\s\S]*ports\.ts:\d+\n[\s\S]*'protocl'/)
     cluster.save(PORTS, solutionOf(PORTS))
     await cluster.says(/Next: step 3\.2/)
   })

@@ -28,11 +28,6 @@ export function inLearningOrder(lab: Lab): Step[] {
   return [...coreSteps(lab), ...extensionsOf(lab), ...lab.steps.filter(({ whole }) => whole)]
 }
 
-export function stepAfter(lab: Lab, { id }: Step): Step | undefined {
-  const steps = inLearningOrder(lab)
-  return steps[steps.findIndex((step) => step.id === id) + 1]
-}
-
 /** The lab's component from a blank file. */
 export function wholeComponentOf(lab: Lab): Step | undefined {
   return lab.steps.find(({ whole, star }) => whole && !star)

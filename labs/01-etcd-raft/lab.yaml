@@ -15,6 +15,7 @@ steps:
     points: 10
     hours: 4.5
     files: [raft/election.ts]
+    size: { functions: 6, lines: 33 }
     order: [tallyVotes, isUpToDate, decideVote, becomeFollower, becomeCandidate, handleVoteRequest]
     tests: [tests/step-1-elections.test.ts, tests/scenarios-step-1-elections.test.ts]
     hints:
@@ -77,6 +78,7 @@ steps:
     points: 15
     hours: 5
     files: [raft/log.ts, raft/replication.ts]
+    size: { functions: 5, lines: 38 }
     tests: [tests/step-2-replication.test.ts, tests/step-2-flow-control.test.ts]
     hints:
       holdsEntry:
@@ -134,6 +136,7 @@ steps:
     points: 10
     hours: 2
     files: [raft/commit.ts]
+    size: { functions: 3, lines: 9 }
     tests:
       - tests/step-3-commit.test.ts
       - tests/scenarios-step-3-commit.test.ts
@@ -170,6 +173,7 @@ steps:
     points: 10
     hours: 3.5
     files: [wal/record.ts, wal/replay.ts, server/handle-ready.ts]
+    size: { functions: 4, lines: 42 }
     tests: [tests/step-4-wal.test.ts, tests/scenarios-step-4-wal.test.ts, tests/scenarios-persistence.test.ts]
     hints:
       encodeRecord:
@@ -220,6 +224,7 @@ steps:
     points: 15
     hours: 6
     files: [raft/snapshot.ts, wal/replay-after.ts]
+    size: { functions: 7, lines: 54 }
     tests:
       - tests/step-5-snapshots.test.ts
       - tests/step-5-snapshots-disk.test.ts
@@ -301,6 +306,7 @@ steps:
     points: 15
     hours: 3
     files: [mvcc/byte-range.ts, mvcc/versions.ts, mvcc/operations.ts, mvcc/selection.ts]
+    size: { functions: 6, lines: 33 }
     tests: [tests/step-6-revisions.test.ts]
     hints:
       isInRange:
@@ -368,6 +374,7 @@ steps:
     points: 10
     hours: 2.5
     files: [mvcc/txn.ts, mvcc/versions.ts]
+    size: { functions: 3, lines: 30 }
     tests: [tests/step-7-transactions.test.ts]
     hints:
       chooseBranch:
@@ -407,6 +414,7 @@ steps:
     points: 10
     hours: 1.5
     files: [watch/watcher.ts]
+    size: { functions: 2, lines: 14 }
     tests: [tests/step-8-watch.test.ts]
     hints:
       seenEvent:
@@ -438,6 +446,7 @@ steps:
     points: 10
     hours: 2.5
     files: [raft/read-index.ts]
+    size: { functions: 3, lines: 19 }
     tests: [tests/step-9-reads.test.ts, tests/scenarios-step-9-reads.test.ts]
     hints:
       beginRead:
@@ -473,6 +482,7 @@ steps:
     points: 10
     hours: 2.5
     files: [lease/lessor.ts]
+    size: { functions: 6, lines: 27 }
     tests: [tests/step-10-leases.test.ts]
     hints:
       Lessor.grant:
@@ -536,6 +546,7 @@ steps:
     hours: 2.5
     star: true
     files: [raft/pre-vote.ts, raft/check-quorum.ts, raft/lease-reads.ts]
+    size: { functions: 4, lines: 9 }
     tests: [tests/step-11-pre-vote.test.ts, tests/scenarios-step-11-pre-vote.test.ts]
     hints:
       decidePreVote:
@@ -582,6 +593,7 @@ steps:
     hours: 2
     star: true
     files: [raft/transfer.ts]
+    size: { functions: 2, lines: 11 }
     tests: [tests/step-12-transfer.test.ts, tests/scenarios-step-12-transfer.test.ts]
     hints:
       transferLeadership:
@@ -611,6 +623,7 @@ steps:
     hours: 2
     star: true
     files: [raft/membership.ts]
+    size: { functions: 3, lines: 16 }
     tests: [tests/step-13-membership.test.ts, tests/scenarios-step-13-membership.test.ts]
     hints:
       mayChangeMembers:
@@ -651,6 +664,7 @@ steps:
     hours: 5
     whole: true
     files: [small-etcd.ts]
+    size: { functions: 1, lines: 117 }
     tests: [tests/step-14-small-etcd.test.ts]
     hints:
       stage 1:

@@ -15,6 +15,7 @@ steps:
     points: 5
     hours: 2.5
     files: [request-info.ts]
+    size: { functions: 2, lines: 28 }
     order: [resourceVerb, parseRequestInfo]
     tests: [tests/step-1-request-info.test.ts]
     hints:
@@ -42,6 +43,7 @@ steps:
     points: 10
     hours: 1
     files: [metadata.ts]
+    size: { functions: 1, lines: 3 }
     tests: [tests/step-2-metadata.test.ts]
     hints:
       countsAsChange:
@@ -58,6 +60,7 @@ steps:
     points: 10
     hours: 3
     files: [storage/object-store.ts]
+    size: { functions: 5, lines: 28 }
     tests: [tests/step-3-object-store.test.ts]
     hints:
       encodeObject:
@@ -108,6 +111,7 @@ steps:
     points: 10
     hours: 0.5
     files: [kinds/pod-defaults.ts, kinds/deployment.ts, kinds/service-defaults.ts]
+    size: { functions: 1, lines: 4 }
     tests: [tests/step-4-defaults.test.ts]
     hints:
       defaultPullPolicy:
@@ -125,6 +129,7 @@ steps:
     points: 10
     hours: 1.5
     files: [validation/metadata.ts, validation/template.ts, validation/pod.ts]
+    size: { functions: 2, lines: 27 }
     tests: [tests/step-5-validation.test.ts]
     hints:
       validateMetadataUpdate:
@@ -155,6 +160,7 @@ steps:
     points: 10
     hours: 4
     files: [selectors/label-selector.ts, selectors/field-selector.ts]
+    size: { functions: 4, lines: 56 }
     order: [parseRequirement, parseLabelSelector, matchesRequirements, parseFieldSelector]
     tests: [tests/step-6-selectors.test.ts]
     hints:
@@ -204,6 +210,7 @@ steps:
     points: 15
     hours: 3.5
     files: [storage/watch-cache.ts]
+    size: { functions: 4, lines: 26 }
     tests: [tests/step-7-watch-cache.test.ts]
     hints:
       WatchCache.replace:
@@ -254,6 +261,7 @@ steps:
     points: 15
     hours: 3.5
     files: [patch/merge-patch.ts, patch/strategic-merge.ts]
+    size: { functions: 3, lines: 48 }
     tests: [tests/step-8-patches.test.ts]
     hints:
       applyMergePatch:
@@ -300,6 +308,7 @@ steps:
     points: 10
     hours: 3.5
     files: [deletion.ts]
+    size: { functions: 3, lines: 42 }
     tests: [tests/step-9-deletion.test.ts]
     hints:
       gracePeriodSeconds:
@@ -340,6 +349,7 @@ steps:
     points: 5
     hours: 2
     files: [subresources/status.ts, subresources/scale.ts, subresources/binding.ts]
+    size: { functions: 3, lines: 23 }
     tests: [tests/step-10-subresources.test.ts]
     hints:
       onlyStatus:
@@ -375,6 +385,7 @@ steps:
     points: 10
     hours: 3.5
     files: [auth/authenticate.ts, auth/rbac.ts, auth/role-objects.ts, auth/node-authorizer.ts]
+    size: { functions: 3, lines: 36 }
     tests: [tests/step-11-access.test.ts]
     hints:
       authenticate:
@@ -421,6 +432,7 @@ steps:
       - admission/namespace-lifecycle.ts
       - admission/service-account.ts
       - admission/node-taints.ts
+    size: { functions: 3, lines: 23 }
     tests: [tests/step-12-admission.test.ts, tests/scenarios-step-12-server.test.ts]
     hints:
       withDefaultTolerations:
@@ -457,6 +469,7 @@ steps:
     points: 5
     hours: 1.5
     files: [auth/token-claims.ts, admission/service-account.ts]
+    size: { functions: 2, lines: 15 }
     tests: [tests/step-13-tokens.test.ts]
     hints:
       acceptedAudiences:
@@ -486,6 +499,7 @@ steps:
     hours: 3
     star: true
     files: [managed-fields/field-set.ts, managed-fields/compare.ts, managed-fields/update.ts]
+    size: { functions: 2, lines: 44 }
     tests: [tests/step-14-managed-fields.test.ts]
     hints:
       combine:
@@ -522,6 +536,7 @@ steps:
     hours: 4
     star: true
     files: [managed-fields/fields-of.ts, managed-fields/merge.ts, managed-fields/apply.ts]
+    size: { functions: 4, lines: 54 }
     tests: [tests/step-15-apply.test.ts]
     hints:
       fieldsOf:
@@ -576,6 +591,7 @@ steps:
     star: true
     showsHarm: true
     files: [counting/quotas.ts, counting/disruptions.ts]
+    size: { functions: 4, lines: 31 }
     tests: [tests/step-16-counting.test.ts]
     hints:
       addedBy:
@@ -625,6 +641,7 @@ steps:
     hours: 2.5
     star: true
     files: [custom-resources/defaults-and-pruning.ts]
+    size: { functions: 2, lines: 38 }
     tests: [tests/step-17-custom-resources.test.ts]
     hints:
       withDefaults:
@@ -659,6 +676,7 @@ steps:
     hours: 1.5
     star: true
     files: [admission/webhooks.ts]
+    size: { functions: 2, lines: 18 }
     tests: [tests/step-18-webhooks.test.ts]
     hints:
       ruleCovers:
@@ -691,6 +709,7 @@ steps:
     hours: 6
     whole: true
     files: [small-api-server.ts]
+    size: { functions: 1, lines: 141 }
     tests: [tests/step-19-small-api-server.test.ts]
     hints:
       stage 1:

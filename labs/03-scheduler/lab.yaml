@@ -16,6 +16,7 @@ steps:
     points: 10
     hours: 4.5
     files: [queue.ts]
+    size: { functions: 5, lines: 39 }
     tests: [tests/step-1-queue.test.ts]
     hints:
       backoffMs:
@@ -83,6 +84,7 @@ steps:
     points: 10
     hours: 4.5
     files: [pod-requests.ts, cache.ts]
+    size: { functions: 6, lines: 34 }
     tests: [tests/step-2-cache.test.ts]
     hints:
       podRequests:
@@ -147,6 +149,7 @@ steps:
     points: 10
     hours: 2
     files: [filters/resources.ts, filters/ports.ts, filters/node-name.ts]
+    size: { functions: 3, lines: 12 }
     order: [fitsResources, portsCollide, hasFreePorts]
     tests: [tests/step-3-filters.test.ts]
     hints:
@@ -184,6 +187,7 @@ steps:
     hours: 1.5
     showsHarm: true
     files: [tolerations.ts, filters/taints.ts, filters/unschedulable.ts]
+    size: { functions: 2, lines: 10 }
     tests: [tests/step-4-taints.test.ts]
     hints:
       tolerationCovers:
@@ -209,6 +213,7 @@ steps:
     points: 10
     hours: 2.5
     files: [node-selector.ts]
+    size: { functions: 3, lines: 30 }
     tests: [tests/step-5-node-affinity.test.ts]
     hints:
       requirementHolds:
@@ -254,6 +259,7 @@ steps:
       - scores/balanced-allocation.ts
       - scores/taint-toleration.ts
       - scores/node-affinity.ts
+    size: { functions: 2, lines: 14 }
     tests: [tests/step-6-scores.test.ts]
     hints:
       normalizeScores:
@@ -283,6 +289,7 @@ steps:
     points: 15
     hours: 3.5
     files: [scheduling-cycle.ts, fit-error.ts, announcements.ts]
+    size: { functions: 3, lines: 30 }
     order: [findFeasibleNodes, pickNode, schedulePod]
     tests: [tests/step-7-decide.test.ts, tests/scenarios-step-7-loop.test.ts]
     hints:
@@ -318,6 +325,7 @@ steps:
     hours: 5
     star: true
     files: [pod-affinity-terms.ts, filters/pod-affinity.ts, scores/pod-affinity.ts]
+    size: { functions: 4, lines: 77 }
     tests: [tests/step-8-pod-affinity.test.ts]
     hints:
       termSelects:
@@ -378,6 +386,7 @@ steps:
     star: true
     showsHarm: true
     files: [filters/topology-spread.ts, topology-spread.ts, scores/topology-spread.ts]
+    size: { functions: 2, lines: 21 }
     tests: [tests/step-9-topology-spread.test.ts]
     hints:
       countDomains:
@@ -409,6 +418,7 @@ steps:
     star: true
     showsHarm: true
     files: [preemption.ts]
+    size: { functions: 2, lines: 31 }
     tests: [tests/step-10-preemption.test.ts]
     hints:
       violatingPods:
@@ -439,6 +449,7 @@ steps:
     hours: 2
     star: true
     files: [queueing-hints.ts]
+    size: { functions: 4, lines: 21 }
     tests: [tests/step-11-queueing-hints.test.ts]
     hints:
       isWorthRequeuing:
@@ -483,6 +494,7 @@ steps:
     hours: 1
     star: true
     files: [own-plugin.ts]
+    size: { functions: 2, lines: 12 }
     tests: [tests/step-12-own-plugin.test.ts]
     hints:
       ownScores:
@@ -510,6 +522,7 @@ steps:
     hours: 4.5
     whole: true
     files: [small-scheduler.ts]
+    size: { functions: 1, lines: 106 }
     tests: [tests/step-13-small-scheduler.test.ts]
     hints:
       stage 1:

@@ -16,6 +16,7 @@ steps:
     points: 15
     hours: 4
     files: [informer-store.ts]
+    size: { functions: 5, lines: 58 }
     order:
       - InformerStore.nextRequest
       - InformerStore.replace
@@ -79,6 +80,7 @@ steps:
     points: 10
     hours: 3.5
     files: [workqueue.ts, rate-limiter.ts]
+    size: { functions: 6, lines: 32 }
     order:
       - Workqueue.addAfter
       - Workqueue.add
@@ -143,6 +145,7 @@ steps:
     points: 20
     hours: 6
     files: [claims.ts, replicaset/slow-start.ts, replicaset/expectations.ts, replicaset/reconcile.ts, replicaset/ranking.ts]
+    size: { functions: 7, lines: 49 }
     tests: [tests/step-3-replicaset.test.ts]
     hints:
       claim:
@@ -207,6 +210,7 @@ steps:
     hours: 2
     showsHarm: true
     files: [deployment/template-hash.ts, deployment/rollout.ts, deployment/recreate.ts, deployment/revisions.ts]
+    size: { functions: 3, lines: 19 }
     tests: [tests/step-4-deployment.test.ts]
     hints:
       podTemplateHash:
@@ -247,6 +251,7 @@ steps:
     hours: 4.5
     showsHarm: true
     files: [deployment/fenceposts.ts, deployment/rolling-update.ts, deployment/proportions.ts, deployment/history.ts, deployment/status.ts]
+    size: { functions: 4, lines: 51 }
     tests: [tests/step-5-rolling-update.test.ts, tests/scenarios-step-5-deployment.test.ts]
     hints:
       resolveFenceposts:
@@ -294,6 +299,7 @@ steps:
     points: 15
     hours: 3
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
+    size: { functions: 3, lines: 31 }
     tests: [tests/step-6-nodes.test.ts, tests/scenarios-step-6-nodes.test.ts]
     hints:
       observeHeartbeat:
@@ -333,6 +339,7 @@ steps:
     hours: 3
     showsHarm: true
     files: [endpoints/pod-endpoint.ts, endpoints/pack.ts, endpoints/subsets.ts]
+    size: { functions: 2, lines: 37 }
     tests: [tests/step-7-endpoints.test.ts]
     hints:
       targetPort:
@@ -363,6 +370,7 @@ steps:
     hours: 3
     showsHarm: true
     files: [garbage/collect.ts, namespaces/reconcile.ts]
+    size: { functions: 4, lines: 29 }
     tests: [tests/step-8-garbage.test.ts, tests/scenarios-step-8-garbage.test.ts]
     hints:
       collect:
@@ -410,6 +418,7 @@ steps:
     points: 5
     hours: 1.5
     files: [cloud/load-balancer.ts]
+    size: { functions: 1, lines: 16 }
     tests: [tests/step-9-load-balancer.test.ts, tests/scenarios-step-9-load-balancer.test.ts]
     hints:
       reconcileLoadBalancer:
@@ -432,6 +441,7 @@ steps:
     hours: 1.5
     star: true
     files: [leader-election/election.ts]
+    size: { functions: 2, lines: 20 }
     tests: [tests/step-10-leader-election.test.ts, tests/scenarios-step-10-leader-election.test.ts]
     hints:
       observe:
@@ -461,6 +471,7 @@ steps:
     hours: 2
     star: true
     files: [workloads/job.ts]
+    size: { functions: 2, lines: 22 }
     tests: [tests/step-11-job.test.ts]
     hints:
       countFinished:
@@ -490,6 +501,7 @@ steps:
     star: true
     showsHarm: true
     files: [workloads/cron-job.ts]
+    size: { functions: 3, lines: 36 }
     tests: [tests/step-12-cron-job.test.ts]
     hints:
       nextTime:
@@ -527,6 +539,7 @@ steps:
     hours: 2
     star: true
     files: [workloads/daemon-set.ts]
+    size: { functions: 2, lines: 24 }
     tests: [tests/step-13-daemon-set.test.ts]
     hints:
       fitsNode:
@@ -559,6 +572,7 @@ steps:
     hours: 2
     star: true
     files: [workloads/stateful-set.ts]
+    size: { functions: 2, lines: 25 }
     tests: [tests/step-14-stateful-set.test.ts]
     hints:
       ordinalOf:
@@ -587,6 +601,7 @@ steps:
     hours: 1.5
     star: true
     files: [workloads/updates.ts]
+    size: { functions: 2, lines: 16 }
     tests: [tests/step-15-updates.test.ts]
     hints:
       daemonPodsToReplace:
@@ -617,6 +632,7 @@ steps:
     star: true
     showsHarm: true
     files: [workloads/autoscaler.ts]
+    size: { functions: 2, lines: 27 }
     tests: [tests/step-16-autoscaler.test.ts]
     hints:
       proposedReplicas:
@@ -645,6 +661,7 @@ steps:
     hours: 2.5
     star: true
     files: [volumes/binding.ts]
+    size: { functions: 4, lines: 26 }
     tests: [tests/step-17-volumes.test.ts]
     hints:
       isReservedFor:
@@ -690,6 +707,7 @@ steps:
     hours: 6
     whole: true
     files: [small-controllers.ts]
+    size: { functions: 1, lines: 140 }
     tests: [tests/step-18-small-controllers.test.ts]
     hints:
       stage 1:
@@ -752,6 +770,7 @@ steps:
     star: true
     whole: true
     files: [operator.ts]
+    size: { functions: 1, lines: 117 }
     tests: [tests/step-19-operator.test.ts]
     hints:
       stage 1:
@@ -822,6 +841,7 @@ steps:
     whole: true
     encore: true
     files: [small-deployments.ts]
+    size: { functions: 1, lines: 62 }
     tests: [tests/step-20-small-deployments.test.ts]
     hints:
       stage 1:

@@ -16,6 +16,7 @@ steps:
     points: 10
     hours: 1.5
     files: [node-status.ts]
+    size: { functions: 1, lines: 22 }
     tests: [tests/step-1-node.test.ts]
     hints:
       nodeConditions:
@@ -34,6 +35,7 @@ steps:
     points: 20
     hours: 6.5
     files: [restart-policy.ts, pod-actions.ts]
+    size: { functions: 4, lines: 91 }
     tests: [tests/step-2-pod-actions.test.ts]
     hints:
       shouldRestart:
@@ -97,6 +99,7 @@ steps:
     points: 15
     hours: 2.5
     files: [docker-runtime.ts, pod-ips.ts, docker-options.ts, docker-status.ts]
+    size: { functions: 2, lines: 18 }
     tests: [tests/step-3-docker.test.ts, tests/step-3-runtime.docker.test.ts]
     hints:
       createOnce:
@@ -125,6 +128,7 @@ steps:
     points: 10
     hours: 3
     files: [backoff.ts]
+    size: { functions: 3, lines: 23 }
     order: [decideStart, Backoff.next, Backoff.remainingMs]
     tests: [tests/step-4-backoff.test.ts]
     hints:
@@ -166,6 +170,7 @@ steps:
     points: 10
     hours: 1.5
     files: [pleg.ts]
+    size: { functions: 2, lines: 19 }
     tests: [tests/step-5-pleg.test.ts]
     hints:
       lifecycleEvents:
@@ -198,6 +203,7 @@ steps:
       - status/phase.ts
       - status/conditions.ts
       - status/qos.ts
+    size: { functions: 4, lines: 60 }
     tests: [tests/step-6-status.test.ts]
     hints:
       containerStatus:
@@ -254,6 +260,7 @@ steps:
     points: 10
     hours: 1.5
     files: [termination.ts, status/settle.ts]
+    size: { functions: 1, lines: 5 }
     tests:
       - tests/step-7-termination.test.ts
       - tests/scenarios-step-7-kubelet.test.ts
@@ -275,6 +282,7 @@ steps:
     points: 15
     hours: 1
     files: [container-logs.ts, remote-command.ts]
+    size: { functions: 1, lines: 15 }
     tests: [tests/step-8-logs-exec.test.ts]
     hints:
       attemptForLogs:
@@ -296,6 +304,7 @@ steps:
     star: true
     showsHarm: true
     files: [probes.ts]
+    size: { functions: 3, lines: 16 }
     tests: [tests/step-9-probes.test.ts, tests/scenarios-step-9-probes.test.ts]
     hints:
       initialProbeState:
@@ -334,6 +343,7 @@ steps:
     hours: 2
     star: true
     files: [sidecars.ts]
+    size: { functions: 3, lines: 16 }
     tests: [tests/step-10-sidecars.test.ts]
     hints:
       asInitContainer:
@@ -374,6 +384,7 @@ steps:
     hours: 1
     star: true
     files: [eviction.ts]
+    size: { functions: 2, lines: 6 }
     tests: [tests/step-11-eviction.test.ts]
     hints:
       hasPressure:
@@ -399,6 +410,7 @@ steps:
     hours: 1
     star: true
     files: [image-pull.ts]
+    size: { functions: 1, lines: 13 }
     tests: [tests/step-12-image-pull.test.ts]
     hints:
       decideImage:
@@ -418,6 +430,7 @@ steps:
     hours: 1.5
     star: true
     files: [pod-worker.ts]
+    size: { functions: 2, lines: 12 }
     tests: [tests/step-13-pod-worker.test.ts]
     hints:
       nextStep:
@@ -446,6 +459,7 @@ steps:
     hours: 1
     star: true
     files: [volume-update.ts]
+    size: { functions: 1, lines: 8 }
     tests: [tests/step-14-volume-update.test.ts]
     hints:
       updatePlan:
@@ -465,6 +479,7 @@ steps:
     hours: 7.5
     whole: true
     files: [small-kubelet.ts]
+    size: { functions: 1, lines: 176 }
     tests: [tests/step-15-small-kubelet.test.ts]
     hints:
       stage 1:

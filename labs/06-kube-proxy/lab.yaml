@@ -16,6 +16,7 @@ steps:
     points: 10
     hours: 2
     files: [endpoints.ts, service-ports.ts]
+    size: { functions: 2, lines: 20 }
     order: [usableEndpoints, endpointsByServicePort]
     tests: [tests/step-1-tracking.test.ts]
     hints:
@@ -43,6 +44,7 @@ steps:
     points: 20
     hours: 3.5
     files: [cluster-ip.ts]
+    size: { functions: 4, lines: 39 }
     order: [balancingRules, clusterIPRules, endpointRules, masqueradeRules]
     tests: [tests/step-2-cluster-ip.test.ts]
     hints:
@@ -94,6 +96,7 @@ steps:
     points: 20
     hours: 2.5
     files: [external.ts]
+    size: { functions: 3, lines: 35 }
     tests: [tests/step-3-external.test.ts]
     hints:
       externalCaptureRules:
@@ -132,6 +135,7 @@ steps:
     points: 10
     hours: 1.5
     files: [affinity.ts]
+    size: { functions: 2, lines: 12 }
     tests: [tests/step-4-affinity.test.ts]
     hints:
       rememberClient:
@@ -153,6 +157,7 @@ steps:
     points: 20
     hours: 2
     files: [traffic-policy.ts]
+    size: { functions: 2, lines: 23 }
     tests: [tests/step-5-traffic-policy.test.ts]
     hints:
       chooseEndpoints:
@@ -183,6 +188,7 @@ steps:
     points: 20
     hours: 3
     files: [minimal-update.ts]
+    size: { functions: 1, lines: 22 }
     tests: [tests/step-6-minimal-updates.test.ts, tests/scenarios-step-6-loop.test.ts, tests/step-6-node.docker.test.ts]
     hints:
       changesBetween:
@@ -208,6 +214,7 @@ steps:
     hours: 2
     star: true
     files: [stale-flows.ts]
+    size: { functions: 1, lines: 17 }
     tests: [tests/step-7-stale-flows.test.ts]
     hints:
       staleFlows:
@@ -229,6 +236,7 @@ steps:
     hours: 1
     star: true
     files: [dns/services.ts]
+    size: { functions: 1, lines: 6 }
     tests: [tests/step-8-service-names.test.ts]
     hints:
       answer:
@@ -249,6 +257,7 @@ steps:
     hours: 1
     star: true
     files: [dns/endpoints.ts]
+    size: { functions: 1, lines: 16 }
     tests: [tests/step-9-endpoint-names.test.ts]
     hints:
       portRecords:
@@ -270,6 +279,7 @@ steps:
     hours: 2.5
     star: true
     files: [policies/isolation.ts]
+    size: { functions: 2, lines: 32 }
     tests: [tests/step-10-isolation.test.ts]
     hints:
       peerAddresses:
@@ -303,6 +313,7 @@ steps:
     hours: 2
     star: true
     files: [policies/policy-rules.ts]
+    size: { functions: 1, lines: 30 }
     tests: [tests/step-11-policy-rules.test.ts]
     hints:
       policyRules:
@@ -324,6 +335,7 @@ steps:
     hours: 1.5
     star: true
     files: [nftables.ts]
+    size: { functions: 1, lines: 22 }
     tests: [tests/step-12-nftables.test.ts]
     hints:
       nftChanges:
@@ -346,6 +358,7 @@ steps:
     hours: 1.5
     star: true
     files: [ipvs.ts]
+    size: { functions: 1, lines: 30 }
     tests: [tests/step-13-ipvs.test.ts]
     hints:
       ipvsChanges:
@@ -367,6 +380,7 @@ steps:
     hours: 4.5
     whole: true
     files: [small-proxy.ts]
+    size: { functions: 1, lines: 98 }
     tests: [tests/step-14-small-proxy.test.ts]
     hints:
       stage 1:

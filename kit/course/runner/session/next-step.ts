@@ -5,6 +5,7 @@
  */
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { coreSteps, inLearningOrder, inSuggestedOrder, isInCore } from '../../core.ts'
+import { isNotBegun } from '../outcomes/outcome.ts'
 import { readLabParts } from '../parts/parts.ts'
 import { isSettled } from '../reports/lab-report.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
@@ -37,11 +38,16 @@ export function stepsAhead(lab: Lab, after: Step): Step[] {
   return steps.slice(steps.findIndex(({ id }) => id === after.id) + 1)
 }
 
-/** The first of these steps that has an unwritten part, or has failed with its present code. This runs no tests. */
+/**
+ * A step is open if it has an unwritten part, or has failed with its present code. One that is begun comes first. This
+ * runs no tests.
+ */
 export function firstOpenStep(root: string, lab: Lab, steps: readonly Step[]): Step | undefined {
-  const unwritten = readLabParts(root, lab).filter(({ written }) => !written)
+  const parts = readLabParts(root, lab)
+  const partsOf = ({ id }: Step) => parts.filter(({ step }) => step === id)
   const passes = knownVerdicts(root, lab)
-  return steps.find((step) => unwritten.some((part) => part.step === step.id) || passes(step) === false)
+  const open = steps.filter((step) => partsOf(step).some(({ written }) => !written) || passes(step) === false)
+  return open.find((step) => !isNotBegun(partsOf(step))) ?? open[0]
 }
 
 /** The next lab whose core is open. After the last lab come those that the learner has skipped. */
