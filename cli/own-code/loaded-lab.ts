@@ -14,6 +14,14 @@ export interface LoadedLab {
   hasMistake(): Promise<boolean>
 }
 
+/** Resolves at the first mistake, because pods may be multiplying while the run searches for its cause. */
+export function findsMistake(run: (onMistake: () => void) => Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const end = () => resolve(false)
+    run(() => resolve(true)).then(end, end)
+  })
+}
+
 /**
  * Runs the tests of all edited files at the first question, and shows nothing of them.
  *
@@ -28,9 +36,11 @@ export function testWhenAsked(lab: number, loader: CodeLoader, untilNextSave: ()
     // The tests read the disk, so they can speak only about code that is both saved and loaded.
     const isOnDisk = !unloaded.some((path) => path.startsWith(ownFolder(lab)))
     const files = editedFiles(repositoryRoot, readCatalog().find(({ number }) => number === lab)!)
-    const result = isOnDisk ? await runTests({ lab, files, screen: createScreen(() => {}), signal }) : undefined
-    if (!result || signal.aborted) answer = undefined
-    return result?.hasMistake ?? false
+    const screen = createScreen(() => {})
+    const hasMistake =
+      isOnDisk && (await findsMistake((onMistake) => runTests({ lab, files, screen, signal, onMistake })))
+    if (!hasMistake && (!isOnDisk || signal.aborted)) answer = undefined
+    return hasMistake
   }
 
   return {

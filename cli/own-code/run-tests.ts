@@ -14,14 +14,17 @@ export interface TestRun extends TestJob {
   readonly whileWaiting?: string
   readonly screen?: Screen
   readonly signal?: AbortSignal
+  /** Is called as soon as a test has shown that the code is wrong. */
+  readonly onMistake?: () => void
 }
 
-const NO_RESULT: TestResult = { hasPassed: false, hasMistake: false }
+const NO_RESULT: TestResult = { hasPassed: false }
 
 export async function runTests({
   whileWaiting,
   screen = createScreen(console.log),
   signal,
+  onMistake,
   ...job
 }: TestRun): Promise<TestResult> {
   const source = join(root, 'cli/own-code/test-process.ts')
@@ -51,6 +54,7 @@ export async function runTests({
     child.on('message', (message: TestMessage) => {
       if (isOver) return
       if (message.kind === 'done') end(message)
+      else if (message.kind === 'mistake') onMistake?.()
       else if (message.kind === 'failure') showFailure(message.text)
       else if (message.kind === 'note') screen.say(message.text)
       else if (whileWaiting) screen.say(paint.quiet(`${message.text} ${whileWaiting}`))

@@ -49,14 +49,14 @@ export interface TestJob {
 export interface TestResult {
   /** All tests have run, and have found no mistake. */
   readonly hasPassed: boolean
-  /** A test has shown that the code is wrong. One that is skipped, or runs out of time, has not. */
-  readonly hasMistake: boolean
   /** What the learner should do next, if the tests have passed. */
   readonly lead?: string | undefined
 }
 
 export type TestMessage =
   | { readonly kind: 'plan' | 'note' | 'failure'; readonly text: string }
+  /** A test has shown that the code is wrong. The search for the cause follows, and may take long. */
+  | { readonly kind: 'mistake' }
   | ({ readonly kind: 'done' } & TestResult)
 
 const job: TestJob = JSON.parse(process.argv[2]!)
@@ -69,7 +69,7 @@ const steps = lab.steps.map(withoutContainerTests).filter((step) => isBegun(step
 // A newer save has made this run useless, or the cluster has stopped.
 const unwanted = new AbortController()
 process.once('disconnect', () => unwanted.abort())
-await send({ kind: 'done', ...(steps.length === 0 ? { hasPassed: true, hasMistake: false } : await testSteps()) })
+await send({ kind: 'done', ...(steps.length === 0 ? { hasPassed: true } : await testSteps()) })
 process.exit()
 
 async function testSteps(): Promise<TestResult> {
@@ -89,12 +89,9 @@ async function testSteps(): Promise<TestResult> {
     if (!outcomes.some(hasFailed)) outcomes.push(...(await testGroup(whileWanted, group, group === groups[0])))
   }
   await runner.close()
-  if (outcomes.length < steps.length || outcomes.some(hasFailed)) {
-    const isWrong = (each: StepOutcome) => Boolean(each.otherFault) || (hasMistake(each) && !ranOutOfTime(each))
-    return { hasPassed: false, hasMistake: outcomes.filter(hasFailed).some(isWrong) }
-  }
+  if (outcomes.length < steps.length || outcomes.some(hasFailed)) return { hasPassed: false }
   const atWork = stepAtWork(outcomes.slice(0, groups[0]!.length), passedBefore)
-  return { hasPassed: true, hasMistake: false, lead: atWork && (await leadAfter(atWork)) }
+  return { hasPassed: true, lead: atWork && (await leadAfter(atWork)) }
 }
 
 async function leadAfter(outcome: StepOutcome): Promise<string | undefined> {
@@ -108,6 +105,7 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
   const outcomes: StepOutcome[] = []
   for (const judged of await judgeSteps(root, runner, group)) {
     const outcome = await judgeWithStandIns(root, runner, judged)
+    if (isWrong(outcome)) await send({ kind: 'mistake' })
     // The trials tell which parts of an unfinished step are right.
     outcomes.push(outcome.status === 'begun' && !hasFailed(outcome) ? await examine(runner, outcome) : outcome)
   }
@@ -129,6 +127,11 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
   const diagnostics = rows((await diagnosticSearch?.rows(examined, paint)) ?? [], paint, PAGE_WIDTH)
   if (diagnostics.length > 0) await send({ kind: 'note', text: indent(diagnostics, 4).join('\n') })
   return outcomes
+}
+
+/** Right code can have skipped tests, too, or run out of time on a busy machine. */
+function isWrong(outcome: StepOutcome): boolean {
+  return Boolean(outcome.otherFault) || (hasMistake(outcome) && !ranOutOfTime(outcome))
 }
 
 async function sendFailure(outcome: StepOutcome): Promise<void> {

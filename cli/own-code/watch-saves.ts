@@ -13,7 +13,7 @@ import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import type { CodeLoader, LoadResult, Save } from './code-loader.ts'
 import { differences, nameFiles, trackChanges } from './file-changes.ts'
 import { describeLoadError } from './load-error.ts'
-import { type LoadedLab, testWhenAsked } from './loaded-lab.ts'
+import { findsMistake, type LoadedLab, testWhenAsked } from './loaded-lab.ts'
 import { changedFunctions } from './own-functions.ts'
 import { runTests } from './run-tests.ts'
 import type { Screen } from './screen.ts'
@@ -83,7 +83,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
       if (!signal.aborted) screen.pin(folder, `\n${heading} ${message}`)
       return { message, hasFailed: true }
     }
-    if (!testsFirst) testAfterLoad(save, signal).catch((error: unknown) => sayFailure(error, signal))
+    if (!testsFirst) testAfterLoad(save, signal)
     return result
   }
 
@@ -117,17 +117,20 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     if (lead && !hasFailed && !signal.aborted) screen.say(lead)
   }
 
-  async function testAfterLoad(save: Save, signal: AbortSignal): Promise<void> {
+  function testAfterLoad(save: Save, signal: AbortSignal): void {
     for (const file of save.changed) untested.add(file)
-    if (untested.size === 0) return
-    const testing = sleep(TESTS_WAIT_MS, undefined, { signal }).then(() =>
-      runTests({ ...jobFor([...untested], save), screen, signal }),
+    if (untested.size === 0 || signal.aborted) return
+    const isWrong = findsMistake((onMistake) =>
+      testAndLead(save, signal, onMistake).catch((error: unknown) => sayFailure(error, signal)),
     )
     // A mistake may also be in a step that this save has not touched.
     const wholeLab = loadedLab
-    const hasMistake = testing.then((result) => result.hasMistake).catch(() => false)
-    if (!signal.aborted) loadedLab = { hasMistake: async () => (await hasMistake) || wholeLab.hasMistake() }
-    const { lead } = await testing
+    loadedLab = { hasMistake: async () => (await isWrong) || wholeLab.hasMistake() }
+  }
+
+  async function testAndLead(save: Save, signal: AbortSignal, onMistake: () => void): Promise<void> {
+    await sleep(TESTS_WAIT_MS, undefined, { signal })
+    const { lead } = await runTests({ ...jobFor([...untested], save), screen, signal, onMistake })
     if (signal.aborted) return
     untested.clear()
     tested = save.texts
