@@ -132,10 +132,14 @@ export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
   ['thousand-lines.html', 'small-components.html'],
 ])
 
+/** The core steps, in which "See it" has replaced "Check your work". */
+const WITH_EXPERIMENT = /^(1\.[1239]|2\.[1379]|3\.[1237]|4\.[236]|5\.[245]|6\.[2346])$/
+
 /** Takes an address such as `labs.html#the-short-path`. Returns undefined if it has not moved. */
 export function movedAddress(address: string): string | undefined {
-  const step = /^(lab-\d\.\d+\.html)#checkpoint$/.exec(address)?.[1]
-  if (step) return `${step}#check-your-work`
+  const [, step, heading] = /^lab-(\d\.\d+)\.html#(checkpoint|check-your-work)$/.exec(address) ?? []
+  if (step && WITH_EXPERIMENT.test(step)) return `lab-${step}.html#see-it`
+  if (heading === 'checkpoint') return `lab-${step}.html#check-your-work`
   const withRules = /^(lab-\d)\.\d+\.html#what-the-tests-expect$/.exec(address)?.[1]
   if (withRules) return `${withRules}.html#what-the-tests-expect`
   const lab = /^(lab-\d)\.\d+\.html#the-end-of-the-core$/.exec(address)?.[1]
