@@ -43,6 +43,8 @@ export interface FinalGrade {
   readonly steps: readonly FinalStep[]
   /** True if there is a grade: for a judged submission, or from the instructor. */
   readonly counts: boolean
+  /** True if there are no points to show: judging has failed, or a rejected submission has got none from the instructor. */
+  readonly isMissing: boolean
   /** True if the student is excused from all steps, and so has no grade. */
   readonly isExcused: boolean
   /** While there are any, the points are in doubt. */
@@ -95,10 +97,14 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   const deducted = kept < 1 ? round(ofSteps.points - toTenths(ofSteps.points * kept)) : 0
   const deduction = `${round(100 - kept * 100)} % less, which is ${counted(deducted, 'point')}`
   if (lateDays > 0) notes.push(`${counted(lateDays, 'day')} late: ${deduction}`)
-  const isExcused = excused.length > 0 && steps.every(({ step }) => isListed(step, excused))
+  const unjudged = (grade.unjudged ?? []).filter(({ step }) => !isListed(step, own.excused))
+  const isExcused = excused.length > 0 && unjudged.length === 0 && steps.every(({ step }) => isListed(step, excused))
   const oral = oralOf(grade.id, isExcused ? {} : decisions)
   notes.push(...oral.notes)
-  const maxPoints = round(ofSteps.maxPoints + oral.maxPoints)
+  const unjudgedMaximum = unjudged
+    .filter(({ step }) => !isListed(step, decisions.bonus))
+    .reduce((total, { step, maxPoints }) => total + round(maxPoints * weightOf(step, decisions)), 0)
+  const maxPoints = round(ofSteps.maxPoints + unjudgedMaximum + oral.maxPoints)
   const lacksMaximum = maxPoints <= 0 && steps.length > 0 && !isExcused
   const counts = wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0
   const all = [
@@ -116,6 +122,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     maxPoints,
     steps,
     counts,
+    isMissing: grade.status === 'error' || (grade.status === 'rejected' && !counts),
     isExcused,
     questions: asked.map(({ text }) => text),
     asked,
@@ -135,7 +142,8 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
 }
 
 /** "7.5 of 10", with a question mark for points that are in doubt. */
-export function describeTotal({ points, maxPoints, questions }: FinalGrade): string {
+export function describeTotal({ points, maxPoints, questions, isMissing }: FinalGrade): string {
+  if (isMissing) return `no grade (maximum ${maxPoints})`
   return `${questions.length > 0 ? '?' : points} of ${maxPoints}`
 }
 

@@ -38,7 +38,12 @@ function mergeSteps(old: KeptLab, judged: KeptLab): KeptLab {
 export function limitTo(grade: SubmissionGrade, asked: readonly CatalogLab[]): SubmissionGrade {
   const ids = new Set(asked.flatMap((lab) => lab.steps.map(({ id }) => id)))
   const labs = onlySteps(grade.labs, ({ step }) => ids.has(step))
-  return labs.length === 0 ? { ...grade, points: 0, labs } : { ...grade, ...sum(labs), labs }
+  if (grade.status !== 'error')
+    return labs.length === 0 ? { ...grade, points: 0, labs } : { ...grade, ...sum(labs), labs }
+  const steps = asked.flatMap((lab) => lab.steps).map(({ id, points }) => ({ step: id, maxPoints: points }))
+  const unjudged = steps.filter(({ step }) => !labs.some((lab) => lab.steps.some((each) => each.step === step)))
+  const maxPoints = steps.reduce((total, step) => total + step.maxPoints, 0)
+  return { ...grade, points: sum(labs).points, maxPoints, labs, unjudged }
 }
 
 /** The labs with only some of their steps, and without those that have none of them. */

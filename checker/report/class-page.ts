@@ -1,7 +1,7 @@
 /** The class on one page: who has which steps, who needs a look, and where many are stuck. */
 
 import { counted } from '#kit/counted.ts'
-import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
+import { describeTotal, type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
@@ -63,7 +63,7 @@ export function classPage(
   const students = rows.map(({ grade, final }) => [
     link(grade),
     escapeMarkup(grade.group ?? ''),
-    final.isExcused ? 'excused' : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`,
+    final.isExcused ? 'excused' : describeTotal(final),
     final.lateDays > 0 ? `${counted(final.lateDays, 'day')} late` : '',
     `<span class="steps">${grade.labs
       .map((lab) =>

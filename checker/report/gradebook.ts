@@ -30,12 +30,12 @@ export function gradesTable(rows: readonly ClassRow[]): string {
     id: grade.id,
     name: plainLine(grade.name),
     status: grade.status,
-    points: final.questions.length > 0 || final.isExcused ? '' : String(final.points),
+    points: final.questions.length > 0 || final.isExcused || final.isMissing ? '' : String(final.points),
     question: plainLine(final.questions.join('. ')),
     maximum: String(final.maxPoints),
     'days late': String(final.lateDays),
-    ...Object.fromEntries(final.steps.map((step) => [titleOf(step), String(step.points)])),
-    [OTHER_POINTS]: String(othersOf(final)),
+    ...Object.fromEntries(final.steps.map((step) => [titleOf(step), final.isMissing ? '' : String(step.points)])),
+    [OTHER_POINTS]: final.isMissing ? '' : String(othersOf(final)),
     ...Object.fromEntries(progressOf(grade).flatMap(progressCells)),
   }))
   const begun = rows.flatMap(({ grade }) => progressOf(grade))

@@ -6,10 +6,11 @@ import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fromBufferPromise } from 'yauzl'
+import { readCatalog } from '#course/catalog.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { versionNumber } from '#course/version-number.ts'
 import { finalGrade } from '../grade/final-grade.ts'
-import { sum } from '../grade/merge.ts'
+import { limitTo, sum } from '../grade/merge.ts'
 import { readDecisions } from '../grade/read-decisions.ts'
 import { readTable } from '../intake/spreadsheet.ts'
 import { type Isolation, processIsolation } from '../judge/sandbox/isolate.ts'
@@ -74,6 +75,22 @@ describe('reports', () => {
     const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
     const [, shown] = /npm run checker.*?```text\n(.+?)```/s.exec(readme)!
     expect(tableOf(grades, createPaint(false))).toContain(shown)
+  })
+
+  it("show no grade after an error, and keep the assignment's maximum", () => {
+    const lab = readCatalog().find(({ number }) => number === 3)!
+    const busy = gradeOf('104', 'Ida', [step('3.1', 'passed')], { status: 'error', reason: 'the machine was too busy' })
+    const grade = limitTo(busy, [{ ...lab, steps: lab.steps.slice(0, 3) }])
+    writeReports(join(place, 'busy'), [grade], processIsolation)
+    expect(read('busy/class.html')).toContain('no grade (maximum 30)')
+    for (const name of ['104.html', '104.txt'])
+      expect(read(`busy/${name}`)).toContain('no grade yet. The maximum is 30 points')
+    expect(recordsIn(join(place, 'busy/grades.csv'))).toMatchObject([{ points: '', maximum: '30', 'step 3.1': '' }])
+    expect(finalGrade(grade, { weights: { '3.2': 2 }, bonus: ['3.3'] }).maxPoints).toBe(30)
+    expect(finalGrade(grade, { students: { '104': { excused: ['3.1'] } } })).toMatchObject({
+      isExcused: false,
+      maxPoints: 20,
+    })
   })
 
   it('warn of ids that differ only in case', () => {

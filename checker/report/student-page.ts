@@ -42,8 +42,8 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
   const { status, reason, group, labs, judged, submitted, replaced = [] } = grade
   const untold = totalOf(final.steps.filter(({ step }) => final.hidden === 'nothing' && isHidden(step)))
   return [
-    final.isExcused ? 'Excused: there is no grade' : describePoints(final),
-    ...(final.questions.length > 0 ? [PROVISIONAL] : []),
+    describeGrade(final),
+    ...(final.questions.length > 0 && !final.isMissing ? [PROVISIONAL] : []),
     ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(judged ? [plainLine(`Upload: ${judged.join(', ')}${submitted ? `, handed in ${submitted}` : ''}`)] : []),
@@ -53,6 +53,11 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
     ...(replaced.length > 1 ? [`${replaced.length} other submissions do not count`] : []),
     ...sandboxNote(labs),
   ]
+}
+
+function describeGrade(final: FinalGrade): string {
+  if (final.isExcused) return 'Excused: there is no grade'
+  return final.isMissing ? `There is no grade yet. The maximum is ${final.maxPoints} points` : describePoints(final)
 }
 
 function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): string {

@@ -105,6 +105,8 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'>, NotedPasses {
   readonly points: number
   readonly maxPoints: number
   readonly labs: readonly KeptLab[]
+  /** After an error: the steps of the assignment that have no result. They still count in its maximum. Not stored. */
+  readonly unjudged?: readonly Pick<KeptStep, 'step' | 'maxPoints'>[]
   /** The names of the uploads whose files were judged. */
   readonly judged?: readonly string[]
   /** Earlier submissions of the same student, which do not count. */
