@@ -7,6 +7,8 @@
  *
  * A submission is a checkout, its `labs` folder, a zip or tar.gz of these, or a whole download from a course platform.
  *
+ * `--sample`: write a sample class into private/sample, and print the command that grades it.
+ *
  * `--out DIR`: keep results and reports in DIR. After Ctrl-C, the same command continues the run.
  *
  * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. Without
@@ -97,6 +99,7 @@ import { type Flags, readFlags } from './checker/flags.ts'
 import { withLockedResults } from './checker/lock.ts'
 import { ignoreNewResults, warnAboutGit } from './checker/private-files.ts'
 import { describeRun, review } from './checker/review.ts'
+import { writeSampleClass } from './checker/sample-class.ts'
 import { readTask } from './checker/task.ts'
 import { gradesOf, rowsOf, writeResults } from './checker/write-results.ts'
 
@@ -112,6 +115,10 @@ type StandIns = Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readon
 
 export async function main(args: string[], standIns: StandIns = {}): Promise<number> {
   const values = readFlags(args)
+  if (values.sample) {
+    console.log(writeSampleClass(root, process.cwd(), (await strongestIsolation()) !== processIsolation))
+    return 0
+  }
   return values.out ? withLockedResults(values.out, () => check(values, standIns)) : check(values, standIns)
 }
 

@@ -33,6 +33,7 @@ const OPTIONS = {
   oral: { type: 'boolean', default: false },
   incident: { type: 'string', multiple: true, default: [] as string[] },
   'own-seeds': { type: 'boolean', default: false },
+  sample: { type: 'boolean' },
 } as const
 
 export type Flags = ReturnType<typeof parse>['values'] & {
@@ -46,10 +47,15 @@ export type Flags = ReturnType<typeof parse>['values'] & {
 export function readFlags(args: string[]): Flags {
   const parsed = parse(args)
   const typed = { ...parsed.values, submissions: parsed.positionals, inFile: [] }
+  if (typed.sample) {
+    if (args.length > 1) throw new UsageError('--sample only writes the sample class. Leave out the other arguments.')
+    return typed
+  }
   const values = withAssignmentFile(typed, decisionsFile(typed))
   if (values.submissions.length === 0) {
     throw new UsageError(
-      "Name the submissions to grade, or an assignment's file: npm run checker -- private/week-1.yaml",
+      "Name the submissions to grade, or an assignment's file: npm run checker -- private/week-1.yaml\n" +
+        'No submissions yet? This writes a sample class to try the checker on: npm run checker -- --sample',
     )
   }
   if (!FORMATS[values.format]) throw new UsageError(`--format must be one of ${Object.keys(FORMATS).join(', ')}`)

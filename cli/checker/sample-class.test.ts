@@ -1,0 +1,47 @@
+/**
+ * The sample class, graded by the command that it prints.
+ *
+ * @module-tag slow
+ */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { runCommand } from '#authoring/gate/command-line.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
+import { SAMPLE_FOLDER, writeSampleClass } from './sample-class.ts'
+
+let place: string
+const inSample = (path: string) => join(place, SAMPLE_FOLDER, path)
+beforeEach(() => {
+  place = mkdtempSync(join(tmpdir(), 'sample-class-'))
+})
+afterEach(() => rmSync(place, { recursive: true, force: true }))
+
+it("gets the README's table and question, also without a sandbox", { timeout: 600_000 }, async () => {
+  const [, file = '', flag = ''] = /npm run checker -- (\S+) (\S+)/.exec(
+    writeSampleClass(repositoryRoot, place, false),
+  )!
+  expect(flag).toBe('--trust')
+  expect(readFileSync(join(place, file), 'utf8')).not.toContain('trust')
+
+  const { stdout, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
+
+  expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O'Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
+  expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('fitsResources')
+  expect(exitCode).toBe(0)
+})
+
+it('overwrites nothing, and asks for trust only in code that it has just written', () => {
+  expect(writeSampleClass(repositoryRoot, place, true)).not.toContain('--trust')
+  writeFileSync(inSample('roster.csv'), 'Mine')
+  const before = readFiles(place)
+  expect(writeSampleClass(repositoryRoot, place, false)).toMatch(/exists already.*week-1\.yaml\n/s)
+  expect(readFiles(place)).toEqual(before)
+})
+
+it("leaves a teacher's own folder of that name alone", () => {
+  mkdirSync(inSample('mine'), { recursive: true })
+  expect(() => writeSampleClass(repositoryRoot, place, true)).toThrow('has other files in it')
+})
