@@ -120,7 +120,7 @@ async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest)
   console.log(await waitForShop(client, url))
   console.log(howToPlay(url, directory, manifest))
   showInBrowser(url)
-  void takeLetters({ directory, layout, client, docker })
+  void takeLetters({ directory, layout, client })
   return undefined
 }
 

@@ -1,10 +1,9 @@
 /** What a learner can do to the cluster of the finale, with one letter each. */
 import { readFileSync } from 'node:fs'
-import type Dockerode from 'dockerode'
 import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
-import { nodeContainerName } from '#cluster/network/node-container.ts'
-import { killComponent } from '#cluster/operations/control-component.ts'
+import { demandRunning, killComponent } from '#cluster/operations/control-component.ts'
+import { switchNodeOff, switchNodeOn } from '#cluster/operations/node-power.ts'
 import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -14,7 +13,6 @@ export interface Finale {
   readonly directory: ClusterDirectory
   readonly layout: ClusterLayout
   readonly client: ApiClient
-  readonly docker: Dockerode
 }
 
 export interface Experiment {
@@ -93,10 +91,9 @@ async function rollOut({ client }: Finale): Promise<string> {
   return lacksVariable ? `kubectl set env deployment/${SHOP.name} ${needsVariable}=EUR; ${setImage}` : setImage
 }
 
-async function switchNode({ docker, directory, layout }: Finale): Promise<string> {
-  const name = nodeContainerName(layout.dockerName ?? directory.name, VICTIM)
-  const container = docker.getContainer(name)
-  const verb = (await container.inspect()).State.Running ? 'stop' : 'start'
-  await (verb === 'stop' ? container.stop() : container.start())
-  return `docker ${verb} ${name}`
+async function switchNode({ directory }: Finale): Promise<string> {
+  const { nodesOff = [] } = await demandRunning(directory)
+  const isOff = nodesOff.includes(VICTIM)
+  await (isOff ? switchNodeOn(directory, VICTIM) : switchNodeOff(directory, VICTIM))
+  return `npm run cluster -- ${isOff ? 'start' : 'stop'} ${VICTIM}${nameFlag(directory.name)}`
 }

@@ -15,7 +15,7 @@ import { readJsonFile } from '../data/cluster-directory.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import type { ClusterLayout } from '../network/layout.ts'
 import { CLUSTER_LABEL } from '../network/network.ts'
-import { nodeContainerName } from '../network/node-container.ts'
+import { NODE_LABEL, nodeContainerName } from '../network/node-container.ts'
 
 const WITHIN_MS = 180_000
 const cluster = createTestCluster(`finale-${process.pid}`)
@@ -26,7 +26,7 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     cluster.forget()
   })
 
-  it("serves a page through the proxy's rules, has logs, rolls, and leaves nothing behind", async () => {
+  it("serves a page through the proxy's rules, has logs, rolls, switches a node off, and leaves nothing behind", async () => {
     const docker = new Dockerode()
     const finale = spawn(process.execPath, ['cli/start.mjs', 'finale', '--name', cluster.directory.name])
     let output = ''
@@ -56,6 +56,17 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
 
     finale.stdin.write('e\n')
     await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)
+
+    const ofNode = [`${CLUSTER_LABEL}=${dockerName}`, `${NODE_LABEL}=node-2`]
+    const containersOfNode = () => docker.listContainers({ filters: { label: ofNode } })
+    await eventually(async () => expect((await containersOfNode()).length).toBeGreaterThan(1), WITHIN_MS)
+    finale.stdin.write('n\n')
+    await eventually(async () => expect(output).toContain('npm run cluster -- stop node-2'), WITHIN_MS)
+    expect(await containersOfNode()).toEqual([])
+    expect(cluster.state().components['kubelet-node-2']).toMatchObject({ stopped: true })
+    finale.stdin.write('n\n')
+    await eventually(async () => expect(output).toContain('npm run cluster -- start node-2'), WITHIN_MS)
+    await eventually(async () => expect((await containersOfNode()).length).toBeGreaterThan(1), WITHIN_MS)
 
     finale.kill('SIGINT')
     expect((await once(finale, 'close'))[0]).toBe(130)
