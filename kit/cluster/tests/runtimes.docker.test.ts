@@ -81,12 +81,19 @@ function checksOf(firstRuntime: RuntimeName): void {
 
   it('holds a NetworkPolicy on one node and between nodes, by every way to the pod', async () => {
     const podIps = await kubectl('get', 'pods', '-l', 'app=guarded', '-o', 'jsonpath={.items[*].status.podIP}')
-    const addresses = [...podIps.split(' '), 'guarded'].map((host) => `${host}:8080`)
-    for (const address of [...addresses, `${await nodeIp('node-1')}:30081`, `${await nodeIp('node-2')}:30081`])
-      await expect(ask('client', address)).rejects.toThrow()
-    await expect(askFromHere(`http://${await nodeIp('node-1')}:30081`)).rejects.toThrow()
+    const nodePorts = [`${await nodeIp('node-1')}:30081`, `${await nodeIp('node-2')}:30081`]
+    const addresses = [...[...podIps.split(' '), 'guarded'].map((host) => `${host}:8080`), ...nodePorts]
+    const ways = [
+      ...addresses.map((address) => () => ask('client', address)),
+      () => askFromHere(`http://${nodePorts[0]}`),
+    ]
+    for (const way of ways) await expect(way()).rejects.toThrow()
     await kubectl('label', 'pod', 'client', 'friend=yes')
-    for (const address of addresses) await soon(async () => expect(await ask('client', address)).toContain('guarded-'))
+    for (const way of ways.slice(0, -nodePorts.length - 1))
+      await soon(async () => expect(await way()).toContain('guarded-'))
+    // A node port hides the client's address. It answers only without the policy, which shows that it was not dead.
+    await kubectl('delete', 'networkpolicies', '--all')
+    for (const way of ways) await soon(async () => expect(await way()).toContain('guarded-'))
   })
 
   it('gives a pod its volumes', async () => {
