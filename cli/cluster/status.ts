@@ -22,6 +22,7 @@ import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { parseMine } from '#loading/component-sources.ts'
 import { describeCodeStatus, heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { paintFault } from '../up/messages.ts'
 import { setVariable } from '../user-shell.mjs'
@@ -131,10 +132,9 @@ function statusTable(name: string, state: ClusterState): string {
   })
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
   const heldBack = heldBackLabs(state)
-  const except = heldBack.length > 0 ? ` (except ${heldBack.join(' and ')})` : ''
-  const source = state.mine
-    ? `labs ${state.mine}${except} from labs/, the others from solutions/`
-    : 'all labs from solutions/'
+  const own = parseMine(state.mine).filter((lab) => !heldBack.includes(lab))
+  const source =
+    own.length > 0 ? `labs ${own.join(',')} from labs/, the others from solutions/` : 'all labs from solutions/'
   const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
   const place = state.container ? `, in the container ${state.container}` : ''
   const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}${place}`
