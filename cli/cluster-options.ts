@@ -91,27 +91,27 @@ function checkWatch(values: Readonly<Record<string, string | boolean | undefined
   }
 }
 
+function refuse(flag: string, other: string, why: string): never {
+  throw new UsageError(`${flag} cannot be used with ${other}: ${why}.`)
+}
+
 function checkCloud({ runtime, small, without }: { runtime: string; small?: string; without?: string }): void {
-  const refuse = (flag: string, why: string) => {
-    throw new UsageError(`--cloud cannot be used with ${flag}: ${why}.`)
-  }
-  if (runtime === 'fake') refuse('--runtime fake', 'a load balancer is a real container, and needs real nodes')
+  if (runtime === 'fake')
+    refuse('--cloud', '--runtime fake', 'a load balancer is a real container, and needs real nodes')
   if (small !== undefined)
-    refuse('--small', 'it needs the full components. For example, the small proxy has no node ports')
+    refuse('--cloud', '--small', 'it needs the full components. For example, the small proxy has no node ports')
   if (without?.split(',').includes('cloud-controller-manager'))
-    refuse('--without cloud-controller-manager', 'that component creates the load balancers')
+    refuse('--cloud', '--without cloud-controller-manager', 'that component creates the load balancers')
 }
 
 function checkOwnRuntime(
   small: SmallLabs | undefined,
   values: Readonly<Record<string, string | boolean | undefined>>,
 ): void {
-  const refuse = (flag: string, why: string) => {
-    throw new UsageError(`--runtime ${values.runtime} cannot be used with ${flag}: ${why}.`)
-  }
-  if (small?.includes(5)) refuse('--small', 'the small kubelet talks only to Docker')
-  if (values['in-process']) refuse('--in-process', "each node's runtime is a process of its own")
-  if (values['ip-family'] === 'dual') refuse('--ip-family dual', 'its pods get only IPv4 addresses')
+  const runtime = `--runtime ${values.runtime}`
+  if (small?.includes(5)) refuse(runtime, '--small', 'the small kubelet talks only to Docker')
+  if (values['in-process']) refuse(runtime, '--in-process', "each node's runtime is a process of its own")
+  if (values['ip-family'] === 'dual') refuse(runtime, '--ip-family dual', 'its pods get only IPv4 addresses')
 }
 
 function smallLabs(text: string): SmallLabs {
@@ -134,17 +134,14 @@ const NOT_WITH_SMALL: readonly (readonly [lab: number, flag: string, why: string
 ]
 
 function checkSmall(small: SmallLabs, values: Readonly<Record<string, string | boolean | undefined>>): void {
-  const refuse = (flag: string, why: string) => {
-    throw new UsageError(`--${flag} cannot be used with --small: ${why}.`)
-  }
   for (const [lab, flag, why] of NOT_WITH_SMALL)
-    if (small.includes(lab) && values[flag] !== undefined) refuse(flag, why)
-  if (values.trace) refuse('trace', 'the small components record nothing')
-  if (values['in-process']) refuse('in-process', 'the small components run only as processes')
-  if (values['ip-family'] === 'dual') refuse('ip-family dual', 'the small components know only IPv4')
+    if (small.includes(lab) && values[flag] !== undefined) refuse(`--${flag}`, '--small', why)
+  if (values.trace) refuse('--trace', '--small', 'the small components record nothing')
+  if (values['in-process']) refuse('--in-process', '--small', 'the small components run only as processes')
+  if (values['ip-family'] === 'dual') refuse('--ip-family dual', '--small', 'the small components know only IPv4')
   const { 'proxy-mode': proxyMode } = values
   if (small.includes(6) && (proxyMode === 'nftables' || proxyMode === 'ipvs'))
-    refuse(`proxy-mode ${proxyMode}`, 'the small proxy writes iptables')
+    refuse(`--proxy-mode ${proxyMode}`, '--small', 'the small proxy writes iptables')
 }
 
 function memberCount(text: string): number {

@@ -45,7 +45,7 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
   const owner = { label: "With the student's id in place of ID:", line: `owners: { ${JSON.stringify(id)}: ID }` }
   const nobody = { label: 'To leave it out:', line: `owners: { ${JSON.stringify(id)}: [] }` }
   const held = decisions.held?.get(id) ?? []
-  const isAskedWithClass = held.some(({ text }) => text === IDLE_REPOSITORIES)
+  const isAskedWithClass = held.some(({ isAboutIdleWork }) => isAboutIdleWork)
   return [
     ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner, nobody] }] : []),
     ...reused.map((each) => questionAboutReuse(each, decisions.reused!)),
@@ -58,7 +58,7 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, cou
 /** A student who skips a week still has a repository. That is ordinary, so all such students are one question. */
 export function askAboutIdleRepositories(repositories: readonly SubmissionGrade[], decisions: Decisions): Decisions {
   const idle = repositories.flatMap((grade) => {
-    const question = questionsAboutPoints(grade, decisions, true).find(({ text }) => text === NOTHING_BEGUN)
+    const question = questionsAboutPoints(grade, decisions, true).find(({ isAboutIdleWork }) => isAboutIdleWork)
     return question && !grade.question ? { id: grade.id, name: grade.name, lines: question.lines } : []
   })
   if (idle.length === 0) return decisions
@@ -68,6 +68,7 @@ export function askAboutIdleRepositories(repositories: readonly SubmissionGrade[
     idle.map(({ id }) => id),
     {
       text: IDLE_REPOSITORIES,
+      isAboutIdleWork: true,
       details: [...idle.map(({ id, name }) => name || id), ...(idle.length > 1 ? [advice] : [])],
       lines: idle[0]!.lines.map((_, at) => joinAnswers(idle.map(({ lines }) => lines[at]!))),
     },
@@ -183,7 +184,8 @@ function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, coun
   const questions = open.flatMap((step) => doubtsAbout(grade, step, decisions).map((text) => ({ text, lines: [] })))
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
   const isWatcher = all.some((step) => isInChapter(grade, step))
-  return isEmpty && !isWatcher && questions.length === 0 ? [aboutAll(NOTHING_BEGUN, 'To give no points:')] : questions
+  if (!isEmpty || isWatcher || questions.length > 0) return questions
+  return [{ ...aboutAll(NOTHING_BEGUN, 'To give no points:'), isAboutIdleWork: true }]
 }
 
 /** Each begins with the step's id. */

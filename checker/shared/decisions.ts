@@ -85,6 +85,8 @@ export interface LineToPaste {
 export interface Question {
   readonly text: string
   readonly lines: readonly LineToPaste[]
+  /** True if it asks about files in which none of the steps is begun. */
+  readonly isAboutIdleWork?: boolean
   /** True if it is asked once, for all students whose grades it holds back. */
   readonly isAboutClass?: boolean
   /** True if its cause also raises other questions, whose answers would be wrong. Those wait until it is settled. */

@@ -1,7 +1,6 @@
 /** Process entry: the kubelet of one node. Flags as upstream's where upstream has them. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { familyOf } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -134,18 +133,15 @@ async function runtimeFor(flags: Flags, client: ApiClient): Promise<RuntimeServi
 async function criRuntime(flags: Flags, endpoint: string) {
   const { clusterName, hostnameOverride: nodeName, podCidr, rootDir } = flags
   // Loaded only here: the kubelets of Docker need no gRPC.
-  const { connectCri } = await import('#kubelet/given/cri/cri-client.ts')
-  const { createCriRuntime } = await import('#kubelet/given/cri/cri-runtime.ts')
-  const client = connectCri(endpoint.startsWith('/') ? `unix://${endpoint}` : endpoint)
+  const { connectNodeRuntime } = await import('../runtimes/node-runtime.ts')
+  const node = { clusterName, nodeName, kubeletFolder: rootDir, hasContainer: hasNodeContainer(flags) }
+  const { client, runtime } = connectNodeRuntime(endpoint, node)
   // A node's own runtime starts together with its kubelet, as when the node is switched on.
   while (hasNodeContainer(flags) && !(await client.call('Version').catch(() => false))) await sleep(RUNTIME_WAIT_MS)
   // For runtimes that configure their network plugin with it.
   await client.call('UpdateRuntimeConfig', { runtimeConfig: { networkConfig: { podCidr } } }).catch((cause: Error) => {
     throw new Error(`the container runtime at ${endpoint} cannot be used: ${cause.message}`, { cause })
   })
-  const cgroupRoot = hasNodeContainer(flags) ? nodeContainerName(clusterName, nodeName) : undefined
-  const logDirectory = resolve(rootDir, 'pod-logs')
-  const runtime = createCriRuntime(client, { clusterName, nodeName, logDirectory, cgroupRoot })
   // A failed operation is retried the next time.
   setInterval(() => void runtime.rotateLogs().catch(() => {}), LOG_ROTATION_MS).unref()
   return hasNodeContainer(flags) ? withMachineCondition(runtime, nodeContainerName(clusterName, nodeName)) : runtime

@@ -144,29 +144,30 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
     const others = mergeRules(await policies.rules(ofNameServer), (await healthServers?.update(...checked)) ?? {})
     rules.set(FIRST, rulesOfNode(ipvs ? mergeRules(ipvsNodeRules(), others) : others))
     rules.set(LAST, nodePortsRule())
-    if (table) {
-      for (const [key, state] of changed) tables.set(key, state && tableOf(state))
-      await kernel.apply(rules)
-      await table.apply(tables)
-    } else if (ipvs) {
-      // The change of one Service can give an address to another, so all of them count as changed.
-      const all = ipvs.withOwnAddresses(states.all)
-      // The rules that restrict a Service are in the kernel before IPVS serves it.
-      await applyIptables(new Map([...changed, ...all]), all)
-      const served = refused.leaveOut([...all.values()].flatMap(rulesOf))
-      await ipvs.apply(all, new Set(served.map(({ service }) => service.name)))
-    } else await applyIptables(changed, states.all)
+    if (table) await applyNftables(table, changed)
+    else if (ipvs) await applyIpvs(ipvs, changed)
+    else await applyIptables(changed, states.all)
     health.updated()
     await cleaner?.clean(...states.select(({ protocol }) => protocol === 'UDP'))
   }
   const tableOf = ({ ports, endpoints, near }: ServiceState) => nodeTable(ports, endpoints, config, near)
   const rulesOf = ({ ports, endpoints, near }: ServiceState) =>
     rulesPerService(ports, endpoints, config, reportOnce, near, ipvs && balanceWithIpvs)
+  async function applyNftables(writer: NonNullable<typeof table>, changed: Changes): Promise<void> {
+    for (const [key, state] of changed) tables.set(key, state && tableOf(state))
+    await kernel.apply(rules)
+    await writer.apply(tables)
+  }
+  async function applyIpvs(writer: NonNullable<typeof ipvs>, changed: Changes): Promise<void> {
+    // The change of one Service can give an address to another, so all of them count as changed.
+    const all = writer.withOwnAddresses(states.all)
+    // The rules that restrict a Service are in the kernel before IPVS serves it.
+    await applyIptables(new Map([...changed, ...all]), all)
+    const served = refused.leaveOut([...all.values()].flatMap(rulesOf))
+    await writer.apply(all, new Set(served.map(({ service }) => service.name)))
+  }
   let someLeftOut = false
-  async function applyIptables(
-    changed: ReadonlyMap<string, ServiceState | undefined>,
-    all: ReadonlyMap<string, ServiceState>,
-  ) {
+  async function applyIptables(changed: Changes, all: ReadonlyMap<string, ServiceState>) {
     const update = () => {
       // A Service that was refused may be tried again although it has not changed.
       const mayDiffer = someLeftOut || !refused.isEmpty ? new Map([...changed, ...all]) : changed
@@ -203,6 +204,9 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
     },
   }
 }
+
+/** The Services that have changed since the last sync, by key. Undefined stands for one that is gone. */
+type Changes = ReadonlyMap<string, ServiceState | undefined>
 
 /** "default/web:http" is a port of the Service "default/web". */
 function serviceKey(name: ServicePortName): string {

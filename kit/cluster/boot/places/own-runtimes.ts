@@ -2,10 +2,8 @@
  * `--runtime containerd` and `--runtime cri-o`. The nodes are Docker's containers on this machine, as usual. But each
  * has a container runtime of its own, which runs its pods: see ../../runtimes.
  */
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { connectCri } from '#kubelet/given/cri/cri-client.ts'
-import { type CriRuntime, createCriRuntime } from '#kubelet/given/cri/cri-runtime.ts'
+import type { CriRuntime } from '#kubelet/given/cri/cri-runtime.ts'
 import { nameFlag } from '../../data/cluster-directory.ts'
 import type { PodCheck } from '../../data/last-start.ts'
 import type { CriRuntimeName } from '../../data/runtime-names.ts'
@@ -16,6 +14,7 @@ import { handOverSettings } from '../../operations/hand-over-cluster.ts'
 import { withSudo } from '../../processes/running-state.ts'
 import { checkRuntime, TEST_POD_UID } from '../../readiness/runtime-check.ts'
 import { loadImages } from '../../runtimes/load-images.ts'
+import { connectNodeRuntime } from '../../runtimes/node-runtime.ts'
 import { findPluginFolder } from '../../runtimes/pod-network.ts'
 import { RUNTIME_RECIPES } from '../../runtimes/recipes.ts'
 import { runtimeFiles } from '../../runtimes/runtime-recipe.ts'
@@ -84,10 +83,13 @@ async function prepareRuntimes(
   const { directory, docker, steps, report } = boot
   const ofNodes = nodes.map(({ name: nodeName }) => {
     const files = runtimeFiles(directory, clusterName, nodeName, name)
-    const client = connectCri(`unix://${files.socket}`)
     const kubeletFolder = directory.kubeletFolder(nodeName)
-    const logDirectory = join(kubeletFolder, 'pod-logs')
-    const runtime = createCriRuntime(client, { clusterName, nodeName, logDirectory, cgroupRoot: files.nodeContainer })
+    const { client, runtime } = connectNodeRuntime(files.socket, {
+      clusterName,
+      nodeName,
+      kubeletFolder,
+      hasContainer: true,
+    })
     return { component: `${name}-${nodeName}`, files, client, runtime, kubeletFolder }
   })
   const seeLog = (component: string) => `npm run cluster -- logs ${component}${nameFlag(directory.name)}`

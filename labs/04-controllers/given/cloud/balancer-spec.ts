@@ -6,8 +6,10 @@
  * Source: cloud-provider `controllers/service/controller.go` (wantsLoadBalancer, stableNodeSetPredicates),
  * `service/helpers/helper.go` (GetLoadBalancerSourceRanges).
  */
+
 import { familyOf, formatIp, parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import type { Node, Service } from '#kit/api/objects.ts'
+import { HEALTHZ_PORT } from '#kit/contracts/proxy-health.ts'
 import type { BalancerSpec } from './provider.ts'
 
 export interface BalancerPlan {
@@ -17,8 +19,6 @@ export interface BalancerPlan {
 }
 
 const MAX_LISTENERS = 10
-/** The port of kube-proxy's own health check. */
-const HEALTHZ_PORT = 10_256
 const EXCLUDE_NODE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 /** The older form of `spec.loadBalancerSourceRanges`. */
 const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'

@@ -4,17 +4,16 @@
  * kube-proxy does not run in the node's network stack. So each server listens on a free port of this machine, and a rule of the node
  * leads there from the port that clients use.
  */
+
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describeError, type Log } from '#kit/contracts/log.ts'
 import type { EndpointsByServicePort, ServicePortInfo } from '#kit/contracts/proxy.ts'
+import { HEALTHZ_PORT } from '#kit/contracts/proxy-health.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import { comment } from '../rule-text.ts'
 import { countLocalEndpoints, type HealthAnswer, serviceHealth } from './answers.ts'
-
-/** The port of a node for `/healthz` and `/livez`. */
-const HEALTHZ_PORT = 10_256
 
 export interface HealthServersOptions {
   /** Where to listen. The node must reach this address. */
