@@ -42,7 +42,7 @@ steps:
   - id: "6.2"
     title: Cluster IPs and load balancing
     points: 20
-    hours: 3.5
+    hours: 4
     files: [cluster-ip.ts]
     size: { functions: 4, lines: 39 }
     order: [balancingRules, clusterIPRules, endpointRules, masqueradeRules]
@@ -94,7 +94,7 @@ steps:
   - id: "6.3"
     title: Node ports, load balancers and external IPs
     points: 20
-    hours: 2.5
+    hours: 3
     files: [external.ts]
     size: { functions: 3, lines: 35 }
     tests: [tests/step-3-external.test.ts]

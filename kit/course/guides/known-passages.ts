@@ -7,7 +7,7 @@
 import { withAllAnswers } from './folded-answers.ts'
 
 const KNOWN = /^<!-- known: (.+) -->\n(?:<details class="known">.*\n)?([\s\S]*?)^(?:<\/details>)?<!-- \/known -->$/gm
-const ADVICE = 'part of the book, which builders may skip'
+const ADVICE = 'builders may skip this'
 
 export function withKnownFolded(markdown: string): string {
   return markdown.replace(KNOWN, (_, title: string, passage: string) => {
