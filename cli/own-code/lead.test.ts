@@ -121,6 +121,12 @@ describe('the terminal', () => {
     expect(leadAtStart(root, [3], paint).join('\n')).toContain('Write: SchedulingQueue.add ')
   })
 
+  it('names a mistake at the start, and not the function after it', () => {
+    const { step } = write(scheduler, coreSteps(scheduler)[0]!, 1)
+    prepareVerdicts(root, scheduler)([{ step, status: 'wrong' }])
+    expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('To see why: npm run lab 3.3')])
+  })
+
   it('keeps the earlier labs in the command', async () => {
     expect(await leadAfter(finishCore(controllers), '3,4')).toContain('--mine 3,4,5 ')
   })

@@ -10,6 +10,7 @@ import { nextPart } from '#course/runner/parts/written-parts.ts'
 import { cureOf } from '#course/runner/reports/first-task-report.ts'
 import { endOfCore, experimentOffer } from '#course/runner/reports/what-next.ts'
 import { hasExperiment } from '#course/runner/session/experiment.ts'
+import { isKnownWrong } from '#course/runner/session/known-verdicts.ts'
 import { findNextLab, findNextStep, firstOpenStep } from '#course/runner/session/next-step.ts'
 import { runningCluster } from '#course/runner/session/running-cluster.ts'
 import { PAGE_WIDTH } from '#course/terminal/layout.ts'
@@ -83,7 +84,9 @@ function nextStepLines(root: string, lab: Lab, step: Step, paint: Paint): string
   const parts = readParts(root, lab, step)
   const part = nextPart(parts)
   const named = `step ${step.id}, ${step.title}`
-  if (!part) return [`Next: ${named}. It does not pass yet. To see why: ${paint.link(`npm run lab ${step.id}`)}`]
+  if (!part || isKnownWrong(root, lab, step)) {
+    return [`Next: ${named}. It does not pass yet. To see why: ${paint.link(`npm run lab ${step.id}`)}`]
+  }
 
   const task = isNotBegun(parts) ? firstTaskIn(lab, step) : undefined
   const size = isNotBegun(parts) && sizeOf(step)

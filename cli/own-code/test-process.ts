@@ -5,6 +5,7 @@
  * These runs give no points, and write no pass note, because the tests with Docker are left out.
  */
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
 import { type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
 import { hasMistake, isNotBegun, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
@@ -58,6 +59,8 @@ export type TestMessage =
   /** A test has shown that the code is wrong. The search for the cause follows, and may take long. */
   | { readonly kind: 'mistake' }
   | ({ readonly kind: 'done' } & TestResult)
+
+const TYPES_WAIT_MS = 5_000
 
 const job: TestJob = JSON.parse(process.argv[2]!)
 const { files: saved, newest = saved, functions = [] } = job
@@ -118,7 +121,10 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
   const failures = outcomes.filter(hasFailed)
   const shown = failures.find(({ otherFault }) => !otherFault) ?? failures[0]
   if (!shown) return outcomes
-  const diagnosticSearch = hasMistake(shown) ? startDiagnosticSearch(root, lab, shown.step, unwanted.signal) : undefined
+  // In labs 1 and 2, the cluster waits for this result. TypeScript gets little CPU time on a busy machine.
+  const limits = LABS_THAT_STORE.includes(lab.number) ? [AbortSignal.timeout(TYPES_WAIT_MS)] : []
+  const ended = AbortSignal.any([unwanted.signal, ...limits])
+  const diagnosticSearch = hasMistake(shown) ? startDiagnosticSearch(root, lab, shown.step, ended) : undefined
   const examined = await examine(runner, shown)
   for (const other of failures.filter((outcome) => outcome !== shown)) {
     await send({ kind: 'failure', text: describeFailure(other) })

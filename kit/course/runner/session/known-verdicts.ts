@@ -9,11 +9,11 @@ import type { Lab, Step } from '../../catalog.ts'
 import { makeNote } from '../../passes/make-note.ts'
 import { readCode, readNotes } from '../../passes/note-file.ts'
 import { hashOfCode, isCurrent } from '../../passes/pass-note.ts'
-import type { StepOutcome } from '../outcomes/outcome.ts'
+import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { isSettled } from '../reports/lab-report.ts'
 
 /** By the id of a step. The hash is that of the code that was tested. */
-type Verdicts = Record<string, { readonly hash: string; readonly passes: boolean } | undefined>
+type Verdicts = Record<string, { readonly hash: string; readonly status: StepStatus } | undefined>
 
 type Judged = Pick<StepOutcome, 'step' | 'status' | 'leftOutBy'>
 
@@ -24,7 +24,7 @@ export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Jud
     const judged = outcomes.filter(({ status, leftOutBy }) => status !== 'not begun' && !leftOutBy)
     if (judged.length === 0) return
     const verdicts = readVerdicts(root, lab)
-    for (const each of judged) verdicts[each.step.id] = { hash: hashOf(lab, each.step, texts), passes: isSettled(each) }
+    for (const each of judged) verdicts[each.step.id] = { hash: hashOf(lab, each.step, texts), status: each.status }
     try {
       writeFiles(root, [[fileOf(lab), JSON.stringify(verdicts)]])
     } catch {
@@ -40,15 +40,22 @@ export function knownVerdicts(root: string, lab: Lab): (step: Step) => boolean |
   const notes = readNotes(root, lab.name).filter((note) => isCurrent(note, (path) => texts.get(path)))
   return (step) => {
     const verdict = verdicts[step.id]
-    if (verdict?.hash === hashOf(lab, step, texts)) return verdict.passes
+    if (verdict?.hash === hashOf(lab, step, texts)) return isSettled(verdict)
     return notes.some((note) => note.step === step.id) ? true : undefined
   }
+}
+
+/** Whether the tests have found a mistake in the present code of this step. */
+export function isKnownWrong(root: string, lab: Lab, step: Step): boolean {
+  const verdict = readVerdicts(root, lab)[step.id]
+  const isWrong = verdict?.status === 'wrong' || verdict?.status === 'broken'
+  return isWrong && verdict?.hash === hashOf(lab, step, readCode(root, lab.name))
 }
 
 /** The steps that passed when they last ran, even if their code has changed since. */
 export function passedLastTime(root: string, lab: Lab): Step[] {
   const verdicts = readVerdicts(root, lab)
-  return lab.steps.filter(({ id }) => verdicts[id]?.passes)
+  return lab.steps.filter(({ id }) => verdicts[id]?.status === 'passed')
 }
 
 function hashOf(lab: Lab, step: Step, texts: ReadonlyMap<string, string>): string {
