@@ -32,7 +32,7 @@ import { readStepGuide } from './step-guide.ts'
 type Runtime = 'docker' | 'fake'
 
 /** A step needs the steps before it, so each lab's sample is a beginning of its core. */
-const SAMPLE = ['3.3 docker', '3.2 docker', '6.2 docker']
+const SAMPLE = ['3.3 docker', '6.2 docker']
 const STEP_LIMIT_MS = 20 * 60_000
 const LIST_OBJECTS = 'kubectl get deployments,pods,services,configmaps,roles,rolebindings -o name'
 const IN_EVERY_CLUSTER = ['service/kubernetes', 'configmap/kube-root-ca.crt']
