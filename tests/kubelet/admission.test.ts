@@ -123,6 +123,13 @@ describe.each([
     expect(await cluster.nodes[0]!.runtime.listPodSandbox()).toHaveLength(1)
   })
 
+  it('does not believe a pod that claims to come from a file', async () => {
+    const { cluster, outcomes } = await startCluster(kubelet)
+    const metadata = { namespace: 'default', name: 'big', annotations: { 'kubernetes.io/config.source': 'file' } }
+    await cluster.client.create<Pod>(resources.pods, { metadata, spec: withCpu('200', ON_NODE) })
+    expect(await outcomes()).toEqual({ big: 'OutOfcpu' })
+  })
+
   it('prefers the pod that the scheduler has placed, if both came while it was down', async () => {
     const { cluster, pods, create, outcomes } = await startCluster(kubelet)
     await cluster.play({ type: 'stop', component: KUBELET })

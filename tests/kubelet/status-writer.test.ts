@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { Pod, Stored } from '#kit/api/objects.ts'
+import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createStatusWriter } from '#kubelet/given/status/status-writer.ts'
@@ -50,4 +51,23 @@ it('a status is written only if it differs from the stored one, which has no nul
   expect(update).toHaveBeenCalledTimes(0)
   await write({ phase: 'Running', conditions: [] })
   expect(update).toHaveBeenCalledTimes(1)
+})
+
+it.each([
+  ['stops without an error if the watch then reports that the pod is gone', true],
+  ['is logged and repeated if the pod still exists', false],
+])('a write that is forbidden %s', async (_case, isGone) => {
+  const update = vi.fn(() => Promise.reject(new StatusError(403, 'Forbidden', 'no relationship found')))
+  const clock = new VirtualClock()
+  const log = { ...silentLog, error: vi.fn() }
+  const statuses = createStatusWriter({ client: { update } as unknown as ApiClient, clock, log })
+  const workers = new PodWorkers({ statuses, prober: { onChange() {} }, tokens: { onRenewed() {} } } as never)
+  workers.pause()
+  workers.update(podAt('1'), false)
+  statuses.write('u', () => ({ phase: 'Running' }))
+  await clock.advanceAsync(100)
+  if (isGone) workers.remove(podAt('2'))
+  await clock.advanceAsync(10_000)
+  expect(update.mock.calls.length > 1).toBe(!isGone)
+  expect(log.error.mock.calls.length > 0).toBe(!isGone)
 })

@@ -85,8 +85,8 @@ export const start: StartProgram = async (argv) => {
     // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no
     // ports.
     const client = isFake ? withKubeletPort(context.client, port) : context.client
-    const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri), admitsPods: true }
-    return kubeletInCluster(runKubelet, { ...context, client }, host)
+    const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri) }
+    return kubeletInCluster(runKubelet, { ...context, client }, { ...host, admitsPods: true, remembersRuns: true })
   })
 }
 

@@ -9,6 +9,7 @@ import { admittingRuntime } from './admitting-runtime.ts'
 import { kubeletClient, type ReadNodeInfo } from './kubelet-client.ts'
 import type { Machine } from './machine.ts'
 import { type AskProbe, reportOnPods } from './pod-reports.ts'
+import { rememberingRuntime } from './remembering-runtime.ts'
 import { smallRuntime } from './small-runtime.ts'
 
 export interface Host extends Omit<Machine, 'runtime'> {
@@ -17,18 +18,21 @@ export interface Host extends Omit<Machine, 'runtime'> {
   readonly readNodeInfo?: ReadNodeInfo
   /** Refuses new pods that do not fit on the node. Default: false, as in the simulated cluster. */
   readonly admitsPods?: boolean
+  /** Shows runs that the runtime has lost. Default: false, because a simulated runtime loses none. */
+  readonly remembersRuns?: boolean
 }
 
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri, readNodeInfo, admitsPods }: Host,
+  { name, ip, allocatable, podCidr, cri, readNodeInfo, admitsPods, remembersRuns }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
-  const machine = { name, ip, allocatable, runtime }
+  let machine: Machine = { name, ip, allocatable, runtime }
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
-  const admitting = admitsPods && { ...machine, runtime: admittingRuntime(context, machine) }
-  return runComponent(run, { ...context, client }, admitting || machine)
+  if (admitsPods) machine = { ...machine, runtime: admittingRuntime(context, machine) }
+  if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }
+  return runComponent(run, { ...context, client }, machine)
 }
 
 /** Only pods of this node are probed. So the address from a pod's status is checked, and a probe's `host` is left out. */

@@ -9,10 +9,9 @@ import { join } from 'node:path'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { decodeText, parseConfig } from '#kit/config-file.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { NOT_IN_API } from './marks.ts'
 
 const CONFIG = 'kubernetes.io/config'
-/** The `resourceVersion` of a static pod as it comes from its file. */
-export const NOT_IN_API = '0'
 
 /**
  * Returns the pod with its defaults, or rejects with what is wrong. These rules are the API server's, so the kubelet is

@@ -12,14 +12,7 @@ import { hasReason, type StatusReason } from '#kit/api/status-error.ts'
 import type { ApiClient, ObjectRef } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { SHUTDOWN_REASON } from '../node/node-shutdown.ts'
-import { NOT_IN_API } from './manifests.ts'
-
-const MIRROR = 'kubernetes.io/config.mirror'
-
-/** The uid of the static pod that this pod mirrors, if it does. */
-export function mirroredUid({ metadata }: Pod): string | undefined {
-  return metadata?.annotations?.[MIRROR]
-}
+import { MIRROR, mirroredUid, NOT_IN_API } from './marks.ts'
 
 /** A mirror pod that is to be replaced: it was deleted, or it shows a pod that ended when the node was shut down. */
 export function isOver({ metadata, status }: Stored<Pod>): boolean {

@@ -13,7 +13,8 @@ import type { Clock, Timer } from '#kit/contracts/clock.ts'
 import { describeError, type Log } from '#kit/contracts/log.ts'
 import type { PodWorkers } from '../sync/pod-workers.ts'
 import { type CheckPod, readManifests } from './manifests.ts'
-import { mirroredUid, syncMirrorPods } from './mirror-pods.ts'
+import { mirroredUid } from './marks.ts'
+import { syncMirrorPods } from './mirror-pods.ts'
 
 const PERIOD_MS = 1000
 

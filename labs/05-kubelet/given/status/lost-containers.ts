@@ -1,10 +1,14 @@
 /**
  * Containers that the runtime has lost: everything on the node was removed, as when a whole cluster is stopped. Only the pod's status
- * still knows them. They count as restarts, like all containers that ended.
+ * still knows them. They count as restarts, like all containers that ended. For those that must not run again, see
+ * `../runtime/lost-runs.ts`.
  *
  * Source: kubernetes `pkg/kubelet/kubelet_pods.go` (convertToAPIContainerStatuses).
  */
 import type { ContainerStatus, Pod } from '#kit/api/objects.ts'
+
+/** The end of a container that was running when the runtime lost it. */
+export const LOST = { exitCode: 137, reason: 'ContainerStatusUnknown', message: 'The runtime has lost the container.' }
 
 /** The last status of the container in the pod, if the runtime has none with this name. */
 function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
@@ -22,8 +26,7 @@ export function restartsOfLost(pod: Pod, name: string): number {
 export function withLostContainer(status: ContainerStatus, pod: Pod): ContainerStatus {
   const known = statusOf(pod, status.name)
   if (status.containerID || !known) return status
-  const terminated = { exitCode: 137, reason: 'ContainerStatusUnknown', message: 'The runtime has lost the container.' }
-  const lastState = known.state?.terminated ? known.state : { terminated }
+  const lastState = known.state?.terminated ? known.state : { terminated: LOST }
   return {
     ...status,
     restartCount: restartsOfLost(pod, status.name),

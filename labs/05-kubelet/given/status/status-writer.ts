@@ -23,6 +23,8 @@ interface Entry {
   pod: Stored<Pod>
   make: MakeStatus | undefined
   writing: Promise<void> | undefined
+  /** The watch has reported that the object is gone. */
+  isGone?: boolean
 }
 
 export function createStatusWriter({ client, clock, log }: { client: ApiClient; clock: Clock; log: Log }) {
@@ -56,11 +58,18 @@ export function createStatusWriter({ client, clock, log }: { client: ApiClient; 
       remember(entry, fresh)
     } catch (second) {
       if (hasGone(second, entry.pod)) return
+      if (hasReason(second, 'Forbidden') && (await turnsOutGone(entry))) return
       if (second instanceof StatusError) log.error(`status of pod ${namespace}/${name}`, second)
       else logIfBug(log, `status of pod ${namespace}/${name}`, second)
       await waitForRetry()
     }
     if (entries.get(uid) === entry) entry.make ??= make
+  }
+
+  /** A pod that is deleted without a grace period has no mark, and the watch may report its end a moment later. */
+  async function turnsOutGone(entry: Entry): Promise<boolean> {
+    if (!entry.isGone) await waitForRetry()
+    return entry.isGone === true
   }
 
   /** After `stop`, this never resolves. Otherwise, a sync would go on to delete a pod whose last status is missing. */
@@ -78,6 +87,11 @@ export function createStatusWriter({ client, clock, log }: { client: ApiClient; 
       const entry = entries.get(pod.metadata.uid)
       if (!entry) entries.set(pod.metadata.uid, { pod, make: undefined, writing: undefined })
       else remember(entry, pod)
+    },
+    /** The watch has reported that the object is gone. */
+    seenGone(podUid: string) {
+      const entry = entries.get(podUid)
+      if (entry) entry.isGone = true
     },
     /** The newest object that anyone has seen: the watch, or our own writes. */
     newest: (podUid: string) => entries.get(podUid)?.pod,

@@ -1,6 +1,7 @@
 /** A pod's containers by name and kind, and how an Event names them. */
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { EventSubject } from '#kit/client/event-recorder.ts'
+import { mirroredUid, NOT_IN_API } from '../static-pods/marks.ts'
 
 export function findContainer(pod: Pod, name: string): Container | undefined {
   const { initContainers = [], containers = [], ephemeralContainers = [] } = pod.spec ?? {}
@@ -28,8 +29,13 @@ export function isCritical(pod: Pod): boolean {
   return isStatic(pod) || (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL_PRIORITY
 }
 
-export function isStatic({ metadata }: Pod): boolean {
-  return metadata?.annotations?.['kubernetes.io/config.source'] === 'file'
+/**
+ * The pod comes from a file, or is the kubelet's view of a mirror pod. The annotation `kubernetes.io/config.source`
+ * proves nothing, because the author of any pod can set it.
+ */
+export function isStatic(pod: Pod): boolean {
+  const { resourceVersion, uid } = pod.metadata ?? {}
+  return resourceVersion === NOT_IN_API || (uid !== undefined && mirroredUid(pod) === uid)
 }
 
 /** `spec.containers{main}`, or the pod itself. */

@@ -15,6 +15,7 @@ import { hasReason } from '#kit/api/status-error.ts'
 import { isTerminalPhase } from '#kubelet/status/phase.ts'
 import { mayBeDeleted } from '#kubelet/termination.ts'
 import { withEphemeralContainers } from '../containers/ephemeral-containers.ts'
+import { LOST_SANDBOX, withLostRuns } from '../runtime/lost-runs.ts'
 import { attemptsOf, nothingRunning, type RuntimePodStatus, readPodStatus } from '../runtime/runtime-pod-status.ts'
 import { generatePodStatus } from '../status/pod-status.ts'
 import { hasGone } from '../status/status-writer.ts'
@@ -35,10 +36,11 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   if (verdict?.kind === 'undecided') return verdict.askAfterMs
   const misfit = verdict?.kind === 'refused' ? verdict.end : undefined
   const rejection = memory.isNew ? rejectionOf(pod) : undefined
-  const before = memory.isNew ? nothingRunning : await readPod(parts, pod)
+  const before = memory.isNew ? remember(parts, pod, nothingRunning) : await readPod(parts, pod)
   memory.isNew = false
   if (isTerminalPhase(pod.status?.phase)) {
     await terminate(parts, pod, memory, before)
+    if (showsRunning(pod) && !parts.isLegacy) report(parts, uid, await readPod(parts, pod), memory, true)
     await releasePod(parts, uid)
     return undefined
   }
@@ -50,7 +52,7 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
     await endPod(parts, pod, memory, before, end)
     return undefined
   }
-  if (before.sandboxes.length === 0) report(parts, uid, before, memory)
+  if (before.sandboxes.every(({ id }) => id === LOST_SANDBOX)) report(parts, uid, before, memory)
 
   const resizes = dueResizes(pod, before, parts.judgeResize)
   const probes = { failed: parts.prober.failed(uid), verdicts: parts.prober.verdicts(uid) }
@@ -106,6 +108,11 @@ function isCutShort(parts: SyncParts, pod: Stored<Pod>, runtime: RuntimePodStatu
   return pod.spec?.restartPolicy === 'Never' && !isTerminalPhase(generatePodStatus(input).phase)
 }
 
+function showsRunning({ status }: Pod): boolean {
+  const { initContainerStatuses = [], containerStatuses = [] } = status ?? {}
+  return [...initContainerStatuses, ...containerStatuses].some(({ state }) => state?.running)
+}
+
 /** Ends the pod for good. Its status says why. */
 async function endPod(
   parts: SyncParts,
@@ -148,9 +155,18 @@ async function releasePod({ addresses, podData, tokens, host }: SyncParts, podUi
   await host.removeFilledVolumes(podUid)
 }
 
-async function readPod({ runtime, host }: SyncParts, pod: Stored<Pod>): Promise<RuntimePodStatus> {
+async function readPod(parts: SyncParts, pod: Stored<Pod>): Promise<RuntimePodStatus> {
+  return remember(parts, pod, await readRuntime(parts, pod))
+}
+
+async function readRuntime({ runtime, host }: SyncParts, pod: Stored<Pod>): Promise<RuntimePodStatus> {
   const { uid } = pod.metadata
   return host.withTerminationMessages(runtime, pod, await readPodStatus(runtime, uid))
+}
+
+/** Adds the runs that only the pod's status still knows. */
+function remember({ isLegacy, clock }: SyncParts, pod: Stored<Pod>, actual: RuntimePodStatus): RuntimePodStatus {
+  return isLegacy ? actual : withLostRuns(pod, actual, clock.now())
 }
 
 function isRunning({ containers }: RuntimePodStatus): boolean {
@@ -173,7 +189,7 @@ export async function syncTerminatingPod(
   if (goneFromApi() || parts.isLegacy) parts.prober.forget(uid)
   parts.podData.forget(uid)
   await terminate(parts, pod, memory, await readPod(parts, pod))
-  const stopped = await readPod(parts, pod)
+  const stopped = await readRuntime(parts, pod)
   if (!goneFromApi()) {
     if (!mayBeDeleted(pod, stopped)) return false
     report(parts, uid, stopped, memory, true)

@@ -67,6 +67,7 @@ export class PodWorkers {
   remove(pod: Stored<Pod>): void {
     const worker = this.#workers.get(pod.metadata.uid)
     if (!worker) return
+    this.#parts.statuses.seenGone(worker.uid)
     worker.gone = true
     worker.pod = pod
     this.wake(worker.uid)

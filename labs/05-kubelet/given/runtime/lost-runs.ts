@@ -1,0 +1,91 @@
+/**
+ * Runs that must not be repeated, although the runtime has lost them: the cluster was stopped, or somebody has removed
+ * a container. Only the pod's status still knows that they have happened.
+ *
+ * Such a run is added to the runtime's data as a container that has exited. Nothing is decided here. The restart policy
+ * of step 5.2 treats that container like any other.
+ *
+ * Guarantee: the result has each reported run of a pod with the policy `Never`, each reported success of an app
+ * container under `OnFailure`, and each reported ephemeral container.
+ */
+import type { ContainerStatus as ApiContainerStatus, Pod, Stored } from '#kit/api/objects.ts'
+import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
+import { LOST } from '../status/lost-containers.ts'
+import { attemptsOf, type RuntimePodStatus } from './runtime-pod-status.ts'
+
+/** The id of a sandbox that the runtime does not have any more. */
+export const LOST_SANDBOX = 'lost'
+
+/** What the pod's status says about the containers that must not run again. */
+export function finalRuns(pod: Pod): ApiContainerStatus[] {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
+  if (getsNoNewSandbox(pod)) return [...initContainerStatuses, ...containerStatuses]
+  return pod.spec?.restartPolicy === 'OnFailure' ? containerStatuses.filter(hasSucceeded) : []
+}
+
+/** @param pod must not be newer than `actual`, or a container that has just started would count as lost */
+export function withLostRuns(pod: Stored<Pod>, actual: RuntimePodStatus, nowMs: number): RuntimePodStatus {
+  // If the present sandbox may be a new one, a lost run must not count as part of it. Otherwise, the init containers
+  // would be skipped there.
+  const sandboxId = (getsNoNewSandbox(pod) && actual.sandboxes[0]?.id) || LOST_SANDBOX
+  const lost = [...finalRuns(pod), ...(pod.status?.ephemeralContainerStatuses ?? [])]
+    .filter((reported) => isLost(reported, actual))
+    .map((reported) => asExited(reported, sandboxId, nowMs))
+  const containers = [...lost, ...actual.containers.filter(({ id }) => !lost.some((run) => run.id === id))]
+  // With Docker, containers can outlive their sandbox. Without any sandbox, the pod would look like a new one.
+  const hasLostSandbox = actual.sandboxes.length === 0 && containers.length > 0
+  return { sandboxes: hasLostSandbox ? [lostSandbox(pod)] : actual.sandboxes, containers }
+}
+
+/** For a pod that has started a container. */
+function getsNoNewSandbox({ spec, status }: Pod): boolean {
+  const isDone = status?.containerStatuses?.every(hasSucceeded) ?? false
+  return spec?.restartPolicy === 'Never' || (spec?.restartPolicy === 'OnFailure' && isDone)
+}
+
+function hasSucceeded({ state }: ApiContainerStatus): boolean {
+  return state?.terminated?.exitCode === 0
+}
+
+/** While Docker removes a container, the state of that container is unknown. */
+function isLost({ name, containerID, restartCount }: ApiContainerStatus, actual: RuntimePodStatus): boolean {
+  const isKnown = ({ state, metadata }: ContainerStatus) =>
+    state === 'CONTAINER_RUNNING' || (state !== 'CONTAINER_UNKNOWN' && metadata.attempt >= restartCount)
+  return Boolean(containerID) && !attemptsOf(actual, name).some(isKnown)
+}
+
+function asExited(reported: ApiContainerStatus, podSandboxId: string, nowMs: number): ContainerStatus {
+  const { name, containerID = '', restartCount, image, imageID, state } = reported
+  const { exitCode, reason = '', message = '' } = state?.terminated ?? LOST
+  const startedAtMs = parseTime((state?.terminated ?? state?.running)?.startedAt) ?? nowMs
+  return {
+    id: withoutRuntimeName(containerID),
+    podSandboxId,
+    metadata: { name, attempt: restartCount },
+    state: 'CONTAINER_EXITED',
+    image,
+    imageRef: withoutRuntimeName(imageID),
+    createdAtMs: startedAtMs,
+    startedAtMs,
+    finishedAtMs: parseTime(state?.terminated?.finishedAt) ?? nowMs,
+    exitCode,
+    reason,
+    message,
+    labels: {},
+    annotations: {},
+  }
+}
+
+function lostSandbox({ metadata: { name, namespace = 'default', uid } }: Stored<Pod>): PodSandbox {
+  const metadata = { name, namespace, uid, attempt: 0 }
+  return { id: LOST_SANDBOX, metadata, state: 'SANDBOX_NOTREADY', createdAtMs: 0, labels: {} }
+}
+
+/** "docker://4f2a" becomes "4f2a". */
+function withoutRuntimeName(id: string): string {
+  return id.replace(/^[\w-]+:\/\//, '')
+}
+
+function parseTime(time: string | null | undefined): number | undefined {
+  return time ? Date.parse(time) : undefined
+}
