@@ -1,9 +1,9 @@
 /** Objects that are deleted with `--cascade=orphan` and created again, or with `--cascade=foreground`. */
-import { expect, it } from 'vitest'
-import type { EndpointSlice, Pod } from '#kit/api/objects.ts'
+import { describe, expect, it } from 'vitest'
+import { controllerOf, type EndpointSlice, type Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createCluster } from '#simulation/cluster.ts'
-import { createPartialCluster } from '../partial-cluster.ts'
+import { createPartialCluster, MERGE } from '../partial-cluster.ts'
 
 const metadata = { name: 'web', namespace: 'default' }
 const spec = { containers: [{ name: 'main', image: 'demo:1' }] }
@@ -22,6 +22,45 @@ it('a DaemonSet that is created again after --cascade=orphan updates the pods th
   for (const step of steps) await step().then(() => cluster.run(3_000))
   const pods = cluster.list<Pod>(resources.pods).map((pod) => [pod.metadata.annotations?.version, pod.status?.phase])
   expect(pods).toEqual([[undefined, 'Running']])
+})
+
+const jobSpec = {
+  template: {
+    spec: { ...spec, restartPolicy: 'Never', containers: [{ ...spec.containers[0], command: ['sleep', '9999'] }] },
+  },
+}
+
+describe.each([
+  ['Job', resources.jobs, jobSpec, resources.pods],
+  ['DaemonSet', resources.daemonSets, workload, resources.pods],
+  ['StatefulSet', resources.statefulSets, { ...workload, serviceName: 'web' }, resources.pods],
+  ['ReplicaSet', resources.replicaSets, workload, resources.pods],
+  ['Deployment', resources.deployments, workload, resources.replicaSets],
+])('a %s', (kind, resource, spec, ownedResource) => {
+  /** Changes the metadata of the owned object, when nothing else wakes its controller any more. */
+  async function afterChange(change: object) {
+    const cluster = await createCluster({ nodes: 1, leaderElection: false })
+    await cluster.client.create(resource, { metadata, spec })
+    await cluster.run(20_000)
+    const owned = () => cluster.list<Pod>(ownedResource, 'default')
+    const [before] = owned()
+    await cluster.client.patch(ownedResource, before!.metadata, MERGE, { metadata: change })
+    await cluster.run(5_000)
+    return { before: before!, after: owned(), owner: cluster.get<Pod>(resource, 'web') }
+  }
+
+  it('adopts its orphan again', async () => {
+    const { before, after } = await afterChange({ ownerReferences: null })
+    expect(after.map((object) => controllerOf(object)?.kind)).toEqual([kind])
+    expect(after[0]?.metadata.finalizers).toEqual(before.metadata.finalizers)
+  })
+
+  it('notices what it has lost for good', async () => {
+    const { after, owner } = await afterChange({ ownerReferences: null, labels: null })
+    // The name of the lost object is taken, so a StatefulSet cannot simply create it again.
+    if (kind === 'StatefulSet') expect(owner?.status).toMatchObject({ replicas: 0 })
+    else expect(after.filter((object) => controllerOf(object)?.kind === kind)).toHaveLength(1)
+  })
 })
 
 it('a Service that is created again deletes the EndpointSlices of its predecessor', async () => {

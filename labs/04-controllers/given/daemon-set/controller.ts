@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Node, objectKey, type Stored } from '#kit/api/objects.ts'
-import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { PodFailureBackoff } from '../job/backoff.ts'
@@ -45,7 +45,8 @@ export function startDaemonSetController(context: ControllerContext): Controller
   nodes.subscribe((delta) => {
     if (delta.type !== 'updated' || !isDeepStrictEqual(placeOf(delta.previous), placeOf(delta.object))) enqueueAll()
   })
-  pods.subscribe(({ type, object }) => {
+  pods.subscribe((delta) => {
+    const { type, object } = delta
     const owner = controllerOf(object)
     if (owner?.kind === 'DaemonSet') {
       const key = `${object.metadata.namespace}/${owner.name}`
@@ -54,11 +55,8 @@ export function startDaemonSetController(context: ControllerContext): Controller
       if (hasFailed) backoff.podEnded(`${key} ${nodeOfPod(object)}`, object, clock.now())
       if (type === 'deleted' || object.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(object))
       enqueue(key)
-    } else if (!owner && type !== 'deleted') {
-      for (const daemonSet of daemonSets.byIndex('byNamespace', object.metadata.namespace ?? '')) {
-        if (matchesLabelSelector(daemonSet.spec?.selector, object.metadata.labels)) enqueue(objectKey(daemonSet))
-      }
     }
+    for (const key of otherConcernedOwners(delta, 'DaemonSet', daemonSets)) enqueue(key)
   })
   return controller
 }

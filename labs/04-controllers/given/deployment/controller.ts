@@ -3,7 +3,7 @@
  * Deployment.
  */
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
-import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { otherConcernedOwners, ownerKey } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { reconcileDeployment } from './reconcile.ts'
 
@@ -25,13 +25,10 @@ export function startDeploymentController(context: ControllerContext): Controlle
   const enqueue = controller.loop.enqueue
 
   deployments.subscribe(({ object }) => enqueue(objectKey(object)))
-  replicaSets.subscribe(({ type, object }) => {
-    const owner = controllerOf(object)
-    if (owner?.kind === 'Deployment') return enqueue(`${object.metadata.namespace}/${owner.name}`)
-    if (type === 'deleted') return
-    for (const deployment of deployments.byIndex('byNamespace', object.metadata.namespace ?? '')) {
-      if (matchesLabelSelector(deployment.spec?.selector, object.metadata.labels)) enqueue(objectKey(deployment))
-    }
+  replicaSets.subscribe((delta) => {
+    const owner = ownerKey(delta.object, 'Deployment')
+    if (owner) enqueue(owner)
+    for (const key of otherConcernedOwners(delta, 'Deployment', deployments)) enqueue(key)
   })
   // Recreate waits for old pods to be gone. All other changes of pods arrive through the status of their ReplicaSets.
   pods.subscribe(({ object }) => {

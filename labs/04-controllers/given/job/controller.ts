@@ -1,6 +1,7 @@
 /** The shell around `reconcileJob`: gathers its world from the caches and says which change concerns which Job. Given. */
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Job, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
+import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { isFinished } from '../pods.ts'
@@ -51,6 +52,7 @@ export function startJobController(context: ControllerContext): Controller {
   })
   pods.subscribe((delta) => {
     const pod = delta.object
+    for (const key of otherConcernedOwners(delta, 'Job', jobs)) enqueueAfter(key, BATCH_MS)
     const owner = controllerOf(pod)
     if (owner?.kind !== 'Job') return
     const key = `${pod.metadata.namespace}/${owner.name}`

@@ -1,6 +1,6 @@
 /** The shell around `reconcileStatefulSet`: gathers its world from the caches. Given. */
-import { controllerOf, objectKey } from '#kit/api/objects.ts'
-import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { objectKey } from '#kit/api/objects.ts'
+import { otherConcernedOwners, ownerKey } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { reconcileStatefulSet } from './reconcile.ts'
 
@@ -32,13 +32,10 @@ export function startStatefulSetController(context: ControllerContext): Controll
   const { enqueue } = controller.loop
 
   sets.subscribe(({ object }) => enqueue(objectKey(object)))
-  pods.subscribe(({ type, object }) => {
-    const owner = controllerOf(object)
-    if (owner?.kind === 'StatefulSet') enqueue(`${object.metadata.namespace}/${owner.name}`)
-    if (owner || type === 'deleted') return
-    for (const set of sets.byIndex('byNamespace', object.metadata.namespace ?? '')) {
-      if (matchesLabelSelector(set.spec?.selector, object.metadata.labels)) enqueue(objectKey(set))
-    }
+  pods.subscribe((delta) => {
+    const owner = ownerKey(delta.object, 'StatefulSet')
+    if (owner) enqueue(owner)
+    for (const key of otherConcernedOwners(delta, 'StatefulSet', sets)) enqueue(key)
   })
   claims.subscribe(({ type, object }) => {
     if (type !== 'deleted') return
