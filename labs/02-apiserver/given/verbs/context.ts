@@ -9,6 +9,7 @@ import type { ClusterView } from '../admission/plugin.ts'
 import type { AccountTokens } from '../auth/account-tokens.ts'
 import type { PolicyView } from '../auth/policy-view.ts'
 import type { DecodeObject } from '../encoding/decode-object.ts'
+import { customKindOf } from '../kinds/custom-kind.ts'
 import type { ServedKinds } from '../kinds/served-kinds.ts'
 import type { FieldManager } from '../managed-fields/field-manager.ts'
 import type { ServiceAddresses } from '../services/addresses.ts'
@@ -90,10 +91,12 @@ export function keyOf({ row, namespace, name }: Target): string {
 const shown = new WeakMap<object, WeakMap<KindRow, ApiObject>>()
 
 /**
- * The stored object in the row's own version. The same answer each time, so that its JSON is made once for all readers.
+ * The stored object in the row's own version, and for a custom kind with the defaults of today's schema.
+ * The same answer each time, so that its JSON is made once for all readers.
  */
 export function present(row: KindRow, object: Stored<ApiObject>): Stored<ApiObject> {
-  if (!row.conversion) return object
+  const custom = customKindOf(row.resource)
+  if (!row.conversion && !custom) return object
   let versions = shown.get(object)
   if (!versions) {
     versions = new WeakMap()
@@ -101,7 +104,8 @@ export function present(row: KindRow, object: Stored<ApiObject>): Stored<ApiObje
   }
   let converted = versions.get(row)
   if (!converted) {
-    converted = row.conversion.fromStorage(object)
+    const defaulted = custom?.defaulted(object) ?? object
+    converted = row.conversion?.fromStorage(defaulted) ?? defaulted
     versions.set(row, converted)
   }
   return converted as Stored<ApiObject>

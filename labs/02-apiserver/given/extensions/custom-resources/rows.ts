@@ -23,7 +23,7 @@ import { conversionWebhookOf, convertObjects } from './conversion-webhook.ts'
 import { fieldsOfSchema, mistypedFields } from './field-types.ts'
 import { fieldsOfPath, jsonPath } from './json-path.ts'
 import type { Schema } from './schema.ts'
-import { decodeCustom, schemaRules } from './schema-rules.ts'
+import { decodeCustom, schemaRules, withSchemaDefaults } from './schema-rules.ts'
 
 type Version = CustomResourceDefinition['spec']['versions'][number]
 
@@ -43,12 +43,19 @@ export function rowsOfDefinition(definition: CustomResourceDefinition): readonly
       return rows[versions.findIndex((version) => version.storage)]!
     },
   }
-  for (const version of versions) rows.push(rowOf(definition, version, { versions: rows, conversion }))
+  const schemas = new Map(versions.map((version) => [`${definition.spec.group}/${version.name}`, schemaOf(version)]))
+  const defaulted: CustomKind['defaulted'] = (object) =>
+    withSchemaDefaults(object, schemas.get(object.apiVersion ?? ''))
+  for (const version of versions) rows.push(rowOf(definition, version, { versions: rows, conversion, defaulted }))
   return rows.filter((_, index) => versions[index]?.served)
 }
 
 /** Shared by the versions of a kind. */
-type Shared = Pick<CustomKind, 'versions' | 'conversion'>
+type Shared = Pick<CustomKind, 'versions' | 'conversion' | 'defaulted'>
+
+function schemaOf({ schema }: Version): Schema {
+  return (schema?.openAPIV3Schema ?? {}) as Schema
+}
 
 function rowOf(definition: CustomResourceDefinition, version: Version, shared: Shared): KindRow {
   const { conversion: webhook } = shared
@@ -63,7 +70,7 @@ function rowOf(definition: CustomResourceDefinition, version: Version, shared: S
     hasGeneration: true,
     allowUnconditionalUpdate: false,
     ...schemaRules(resource.custom.schema),
-    ...selectableRules(version),
+    ...selectableRules(version, shared),
     prepareForCreate(draft) {
       if (definition.metadata?.deletionTimestamp) throw isTerminating()
       if (status) delete draft.status
@@ -77,7 +84,7 @@ function rowOf(definition: CustomResourceDefinition, version: Version, shared: S
 function resourceOf({ spec, status }: CustomResourceDefinition, version: Version, shared: Shared) {
   const names = status?.acceptedNames ?? spec.names
   const { plural, singular = '', kind, listKind = `${kind}List`, shortNames = [], categories = [] } = names
-  const schema = (version.schema?.openAPIV3Schema ?? {}) as Schema
+  const schema = schemaOf(version)
   return {
     group: spec.group,
     version: version.name,
@@ -108,12 +115,14 @@ function conversionRules({ spec, status }: CustomResourceDefinition, { name, sto
 }
 
 /** "spec.color" for `.spec.color`. */
-function selectableRules({ selectableFields = [] }: Version): Partial<KindRow> {
+function selectableRules({ selectableFields = [] }: Version, { defaulted }: Shared): Partial<KindRow> {
   if (selectableFields.length === 0) return {}
   const fields = selectableFields.map(({ jsonPath: path }) => [path.replace(/^\./, ''), jsonPath(path)] as const)
   return {
-    selectableFields: (object) =>
-      Object.fromEntries(fields.map(([name, find]) => [name, String(find(object)[0] ?? '')])),
+    selectableFields(stored) {
+      const object = defaulted(stored)
+      return Object.fromEntries(fields.map(([name, find]) => [name, String(find(object)[0] ?? '')]))
+    },
   }
 }
 

@@ -29,6 +29,12 @@ export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
   return { ...decoded, object, unknownFields: [...decoded.unknownFields, ...removed].sort() }
 }
 
+/** The same object if it lacks no default. */
+export function withSchemaDefaults<T extends ApiObject>(object: T, schema: Schema | undefined): T {
+  const filled = withDefaults(object, schema) as T
+  return filled === object ? object : { ...filled, metadata: object.metadata }
+}
+
 export function schemaRules(schema: Schema): Partial<KindRow> {
   return {
     applyDefaults(draft) {

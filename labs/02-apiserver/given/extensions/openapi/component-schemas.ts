@@ -142,13 +142,14 @@ function fieldsOf({ properties = {} }: CustomSchema): Record<string, object> {
   return Object.fromEntries(others.map(([name, field]) => [name, published(field)]))
 }
 
+/** They have the same descriptions as in a built-in kind. */
 function typeFields(what: 'object' | 'list') {
+  const { fields } = schemaNamed('io.k8s.api.core.v1.ConfigMap')!
   return {
-    apiVersion: { type: 'string', description: `The version of the schema of this ${what}.` },
-    kind: { type: 'string', description: `The kind of this ${what}.` },
+    apiVersion: { type: 'string', description: fields.apiVersion?.description },
+    kind: { type: 'string', description: fields.kind?.description },
     metadata: {
-      description:
-        what === 'object' ? 'Name, labels and other metadata.' : 'The version and the continuation of the list.',
+      description: what === 'object' ? fields.metadata?.description : 'The version and the continuation of the list.',
       ...reference(`${META}.${what === 'object' ? 'ObjectMeta' : 'ListMeta'}`),
     },
   }

@@ -72,7 +72,7 @@ export function openApiDocumentV2(kinds: readonly KindRow[]): DocumentV2 {
   for (const path of Object.keys(openApiIndex(kinds).paths)) {
     const document = JSON.parse(openApiDocument(kinds, path)!) as DocumentV3
     info = document.info
-    for (const [name, schema] of Object.entries(document.components.schemas)) definitions[name] ??= schemaV2(schema)
+    for (const [name, schema] of Object.entries(document.components.schemas)) definitions[name] ??= definitionV2(schema)
     for (const [route, item] of Object.entries(document.paths)) paths[route] = pathItemV2(item)
   }
   return { swagger: '2.0', info, paths: sortedByKey(paths), definitions: sortedByKey(definitions) }
@@ -108,6 +108,13 @@ function operationV2({ requestBody, parameters, responses, ...rest }: OperationV
 
 function parameterV2({ name, in: place, required, schema }: ParameterV3): ParameterV2 {
   return { in: place, name, ...(required && { required }), ...schema }
+}
+
+/** A kind that accepts any field is a plain object. */
+function definitionV2(schema: SchemaV2): SchemaV2 {
+  const kinds = schema['x-kubernetes-group-version-kind']
+  if (!kinds || !schema['x-kubernetes-preserve-unknown-fields']) return schemaV2(schema)
+  return { type: 'object', 'x-kubernetes-group-version-kind': kinds }
 }
 
 function schemaV2(schema: SchemaV2): SchemaV2 {
