@@ -18,15 +18,15 @@ export async function openCloud(boot: Boot, layout: ClusterLayout, host?: HostCo
   await ensureDerivedImage(docker, BALANCER_IMAGE)
   const program = 'cloud-controller-manager'
   const client = createApiClient(connectionOf(directory.kubeconfigOf(program)), 'localhost-relay')
+  const log = (line: string): void => {
+    appendFile(directory.logFile(program), `${new Date().toISOString()} ${line}\n`).catch(() => {})
+  }
   const relay = startLocalhostRelay({
     client,
     docker,
     clusterName: layout.dockerName!,
-    listeners: new LocalhostListeners(directory, host?.connect ?? connectFromHere),
-    onProblem(message) {
-      const line = `${new Date().toISOString()} The ports on localhost do not follow the load balancers: ${message}\n`
-      appendFile(directory.logFile(program), line).catch(() => {})
-    },
+    listeners: new LocalhostListeners(directory, host?.connect ?? connectFromHere, log),
+    onProblem: (message) => log(`The ports on localhost do not follow the load balancers: ${message}`),
   })
   steps.onStop(() => relay.stop().then(() => client.close()))
 }

@@ -35,18 +35,20 @@ const FIRST_OWN_CHOICE = 8000
 const LAST_OWN_CHOICE = 8999
 /** It is outside of that range, so that a Service that asks for port 80 does not take the port of another one. */
 const FIRST_OTHER_PORT = 18_000
-const MAX_CONNECTIONS = 256
+export const MAX_CONNECTIONS = 256
 
 export class LocalhostListeners {
   readonly #directory: ClusterDirectory
   readonly #connect: Connect
+  readonly #log: (line: string) => void
   /** By the key of the route. */
   readonly #listeners = new Map<string, Listener>()
   #ports: Map<string, number>
 
-  constructor(directory: ClusterDirectory, connect: Connect) {
+  constructor(directory: ClusterDirectory, connect: Connect, log: (line: string) => void) {
     this.#directory = directory
     this.#connect = connect
+    this.#log = log
     this.#ports = new Map(readLocalhostPorts(directory))
   }
 
@@ -73,7 +75,10 @@ export class LocalhostListeners {
     const localPort = await this.#choosePort(key, port)
     this.#remember(new Map(this.#ports).set(key, localPort))
     const clients = new Set<Socket>()
+    let hasLoggedLimit = false
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
+      // Under a load test, there is room again every moment, which must not fill the log.
+      if (clients.size < MAX_CONNECTIONS / 2) hasLoggedLimit = false
       clients.add(client)
       client.on('close', () => clients.delete(client)).on('error', () => {})
       this.#connect(address, port).then(
@@ -82,6 +87,11 @@ export class LocalhostListeners {
       )
     })
     server.maxConnections = MAX_CONNECTIONS
+    server.on('drop', () => {
+      if (hasLoggedLimit) return
+      hasLoggedLimit = true
+      this.#log(`localhost:${localPort} closes new connections, because it has ${MAX_CONNECTIONS}, which is its limit.`)
+    })
     await once(server.listen(localPort, '127.0.0.1'), 'listening')
     // If a connection cannot be accepted, for lack of file handles, the cluster must go on.
     server.on('error', () => {})

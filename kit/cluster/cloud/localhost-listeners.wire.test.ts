@@ -8,24 +8,27 @@ import { text } from 'node:stream/consumers'
 import { expect, it, onTestFinished } from 'vitest'
 import { clusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
 import { FreePorts, obstacleTo } from '../network/ports.ts'
-import { LocalhostListeners } from './localhost-listeners.ts'
+import { LocalhostListeners, MAX_CONNECTIONS } from './localhost-listeners.ts'
 
 /** Clusters in one folder, whose load balancers answer with their address and port. */
 function createFolder() {
   const base = mkdtempSync(join(tmpdir(), 'localhost-'))
   onTestFinished(() => rmSync(base, { recursive: true }))
+  const logged: string[] = []
   function start(name: string, apiServerPort = 6443): LocalhostListeners {
     const directory = clusterDirectory(name, base)
     mkdirSync(directory.root, { recursive: true })
     writeJsonFile(directory.layoutFile, { apiServerPort, network: { subnet: '' }, etcdMembers: [], nodes: [] })
-    const listeners = new LocalhostListeners(directory, async (address, port) =>
-      new PassThrough().end(`${address}:${port}`),
+    const listeners = new LocalhostListeners(
+      directory,
+      async (address, port) => new PassThrough().end(`${address}:${port}`),
+      (line) => logged.push(line),
     )
     onTestFinished(() => listeners.stop())
     return listeners
   }
   const { root } = clusterDirectory('a', base)
-  return { start, root, freePortFrom: (first: number) => new FreePorts(root, []).prefer(undefined, first) }
+  return { start, root, logged, freePortFrom: (first: number) => new FreePorts(root, []).prefer(undefined, first) }
 }
 
 const route = (key: string, port: number) => ({ key, port, address: '10.244.255.101' })
@@ -38,6 +41,23 @@ it("takes a Service's port from 8000 to 8999, and leads it to the load balancer"
   expect(await text(connect(port, '127.0.0.1'))).toBe(`10.244.255.101:${port}`)
   await listeners.update([])
   expect(await obstacleTo(port)).toBeUndefined()
+})
+
+it('says once in the log that a port has reached its limit of connections', async () => {
+  const { start, logged } = createFolder()
+  const listeners = start('a')
+  await listeners.update([route('shop', 80)])
+  const port = listeners.portOf('shop')!
+  const answers: string[] = []
+  for (let count = 0; count < MAX_CONNECTIONS + 2; count++) {
+    const client = connect({ port, host: '127.0.0.1', allowHalfOpen: true }).on('error', () => {})
+    onTestFinished(() => void client.destroy())
+    answers.push(
+      await new Promise((resolve) => client.on('data', () => resolve('served')).on('end', () => resolve('closed'))),
+    )
+  }
+  expect(answers.slice(-3)).toEqual(['served', 'closed', 'closed'])
+  expect(logged).toEqual([expect.stringContaining(`localhost:${port} closes new connections`)])
 })
 
 it('chooses another port for one that is outside of that range, in use, or remembered by a cluster', async () => {

@@ -11,7 +11,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { BalancerSpec } from '#controllers/given/cloud/provider.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { eventually, until } from '#testing/eventually.ts'
@@ -19,6 +19,12 @@ import { skipWithout } from '#testing/tools.ts'
 
 const NODES = ['127.0.0.2', '127.0.0.3'] as const
 const HOST = '127.0.0.9'
+const MORTAL_NODE = '127.0.0.8'
+/** While this process is suspended, its short queues fill up. Then its ports are silent, as those of a node without power. */
+const MORTAL_PROGRAM = `
+  const [host, nodePort, healthPort] = process.argv.slice(1)
+  net.createServer((socket) => socket.on('error', () => {}).write('hello')).listen({ host, port: nodePort, backlog: 1 })
+  http.createServer((_, response) => response.end()).listen({ host, port: healthPort, backlog: 1 }, () => console.log())`
 
 describe('a load balancer', skipWithout(process.platform === 'linux' ? [] : ['Linux']), () => {
   const folder = mkdtempSync(join(tmpdir(), 'balancer-'))
@@ -27,6 +33,7 @@ describe('a load balancer', skipWithout(process.platform === 'linux' ? [] : ['Li
   const cleanUps: (() => unknown)[] = [() => rmSync(folder, { recursive: true })]
   let spec: BalancerSpec
   let port: number
+  let unansweredChecks = 0
 
   beforeAll(async () => {
     port = await freePort([1, 2, 3])
@@ -40,7 +47,10 @@ describe('a load balancer', skipWithout(process.platform === 'linux' ? [] : ['Li
           .on('end', () => socket.end(node))
           .on('error', () => {}),
       )
-      const health = createHttpServer((_, response) => codes.has(node) && response.writeHead(codes.get(node)!).end())
+      const health = createHttpServer((_, response) => {
+        if (codes.has(node)) response.writeHead(codes.get(node)!).end()
+        else unansweredChecks++
+      })
       await once(pod.listen(port + 1, node), 'listening')
       await once(health.listen(port + 2, node), 'listening')
       cleanUps.push(() => [pod, health].map((server) => server.close()))
@@ -70,26 +80,46 @@ describe('a load balancer', skipWithout(process.platform === 'linux' ? [] : ['Li
     })
   }
 
-  it('takes the healthy nodes in turn, and closes connections if there is none', async () => {
+  it('takes the healthy nodes in turn, and all nodes if none is healthy', async () => {
     await configure()
     await expectAnswers(NODES)
     codes.set(NODES[0], 503)
     await expectAnswers([NODES[1]])
     codes.set(NODES[1], 503)
-    await expectAnswers([''])
-    for (const node of NODES) codes.set(node, 200)
     await expectAnswers(NODES)
+    for (const node of NODES) codes.set(node, 200)
   })
 
-  it('closes the open connections of a node that no longer answers', async () => {
-    await configure({ nodes: [NODES[0]] })
+  it('keeps the connections of a node whose kube-proxy pauses, and prefers it to an unhealthy node', async () => {
+    codes.set(NODES[1], 503)
+    await configure()
     await expectAnswers([NODES[0]])
     const socket = open()
     await once(socket, 'connect')
     codes.delete(NODES[0])
-    await closed(socket)
+    await until(() => unansweredChecks > 4, 'several checks have got no answer')
+    expect(await text(open().end())).toBe(NODES[0])
+    expect(await text(open().end())).toBe(NODES[0])
+    codes.set(NODES[1], 200)
+    await expectAnswers([NODES[1]])
+    expect(await text(socket.end())).toBe(NODES[0])
     codes.set(NODES[0], 200)
-    await expectAnswers([NODES[0]])
+  })
+
+  it('accepts connections while all kube-proxies restart', async () => {
+    await configure({ healthCheckPort: port + 3 })
+    await expectAnswers(NODES)
+  })
+
+  it('closes the open connections of a node without power', async () => {
+    const node = spawn(process.execPath, ['-e', MORTAL_PROGRAM, MORTAL_NODE, `${port + 1}`, `${port + 2}`])
+    onTestFinished(() => void node.kill('SIGKILL'))
+    await once(node.stdout, 'data')
+    await configure({ nodes: [MORTAL_NODE] })
+    const socket = open()
+    await once(socket, 'data')
+    node.kill('SIGSTOP')
+    await closed(socket)
   })
 
   it('keeps a client on one node with session affinity', async () => {

@@ -2,6 +2,9 @@
  * The program of brain-and-muscle/balancer:1, a load balancer for TCP. It accepts a connection, opens another one to a
  * healthy node, and copies the bytes in both directions.
  *
+ * The health check asks kube-proxy, but the rules in a node's kernel work without it. So a failed check only steers new
+ * connections to the healthy nodes, if there are any. Open connections are closed only if the kernel is silent, too.
+ *
  * Its arguments are a folder and the address to listen on. To change what it does, put a `BalancerSpec` into the folder
  * as `next.json`. The program renames the file to `taken.json`, and to `spec.json` when it is in effect. The variable
  * HOST_ADDRESS has the address from which the user's machine connects.
@@ -16,7 +19,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 /**
  * @typedef {import('#controllers/given/cloud/provider.ts').BalancerSpec} BalancerSpec
  * @typedef {import('node:net').Socket} Socket
- * @typedef {'healthy' | 'unhealthy' | 'silent'} Health
+ * @typedef {'passed' | 'failed' | 'unanswered' | 'silent'} CheckResult
+ *   `unanswered`: kube-proxy is paused or restarts. `silent`: the node neither accepts nor refuses a connection.
+ * @typedef {{ result: CheckResult, lastAnswer?: CheckResult | undefined, silentChecks: number }} Health
  */
 
 const CHECK_EVERY_MS = 1_000
@@ -24,6 +29,14 @@ const CHECK_TIMEOUT_MS = 1_000
 const CONNECT_TIMEOUT_MS = 5_000
 const LOOK_EVERY_MS = 100
 const MAX_CONNECTIONS = 1_024
+/** After so many silent checks in a row, a node counts as switched off. */
+const SILENT_CHECKS_OF_LOST_NODE = 3
+const WORDS = {
+  passed: 'is healthy',
+  failed: 'is unhealthy',
+  unanswered: 'is running, but does not answer the health check',
+  silent: 'does not answer',
+}
 
 const [folder = '.', listenAddress = '127.0.0.1'] = process.argv.slice(2)
 const specFile = join(folder, 'spec.json')
@@ -34,9 +47,10 @@ const takenFile = join(folder, 'taken.json')
 let spec = { listeners: [], nodes: [], healthCheckPort: 0, sourceRanges: [], isSticky: false }
 let allowed = new BlockList()
 let turn = 0
+let wasFull = false
 /** @type {Map<number, import('node:net').Server>} By port. */
 const servers = new Map()
-/** @type {Map<string, Health>} By node: the result of its last check. */
+/** @type {Map<string, Health>} By node. */
 const health = new Map()
 /** @type {Map<Socket, string>} The node of each open connection. */
 const connections = new Map()
@@ -99,7 +113,7 @@ async function listen(port) {
  */
 function forward(client, port) {
   const listener = spec.listeners.find((each) => each.port === port)
-  const node = mayConnect(client) && connections.size < MAX_CONNECTIONS ? pickNode(client) : undefined
+  const node = mayConnect(client) && hasRoom() ? pickNode(client) : undefined
   if (!listener || !node) return void client.destroy()
   const backend = connect({ host: node, port: listener.nodePort, allowHalfOpen: true, noDelay: true })
   const timer = setTimeout(() => client.destroy(), CONNECT_TIMEOUT_MS)
@@ -116,6 +130,13 @@ function forward(client, port) {
   client.pipe(backend).pipe(client)
 }
 
+function hasRoom() {
+  const isFull = connections.size >= MAX_CONNECTIONS
+  if (isFull && !wasFull) console.log(`New connections are closed, because ${MAX_CONNECTIONS} are open.`)
+  wasFull = isFull
+  return !isFull
+}
+
 /**
  * The user's machine also counts as 127.0.0.1, because that is the address of its browser.
  *
@@ -128,9 +149,29 @@ function mayConnect({ remoteAddress }) {
 
 /** @param {Socket} client */
 function pickNode({ remoteAddress = '' }) {
-  const healthy = spec.nodes.filter((node) => health.get(node) === 'healthy')
+  const nodes = bestNodes()
   const number = spec.isSticky ? Number(remoteAddress.split('.').at(-1)) : turn++
-  return healthy[number % healthy.length]
+  return nodes[number % nodes.length]
+}
+
+/** The healthy nodes. If there are none, a node that may work is better than a connection that certainly fails. */
+function bestNodes() {
+  /** @type {((health: Health) => boolean)[]} */
+  const preferences = [
+    ({ result }) => result === 'passed',
+    // With the traffic policy Local, only these nodes have a pod.
+    ({ result, lastAnswer }) => result === 'unanswered' && lastAnswer === 'passed',
+    ({ result }) => result !== 'silent',
+    ({ silentChecks }) => silentChecks < SILENT_CHECKS_OF_LOST_NODE,
+  ]
+  for (const isGoodEnough of preferences) {
+    const nodes = spec.nodes.filter((node) => {
+      const known = health.get(node)
+      return known && isGoodEnough(known)
+    })
+    if (nodes.length > 0) return nodes
+  }
+  return []
 }
 
 async function keepChecking() {
@@ -140,29 +181,69 @@ async function keepChecking() {
 async function checkNodes() {
   const checked = spec
   const checks = checked.nodes.map(async (node) => {
-    const now = await check(node, checked.healthCheckPort)
-    if (checked !== spec) return
-    const before = health.get(node)
-    health.set(node, now)
-    if (now !== before) console.log(`Node ${node} ${now === 'silent' ? 'does not answer' : `is ${now}`}.`)
-    // A node that only fails the check may still finish its connections. One that has lost power never closes them.
-    if (now === 'silent' && before === 'silent')
-      for (const [client, its] of connections) if (its === node) client.destroy()
+    const result = await check(node, checked)
+    if (checked === spec) noteResult(node, result)
   })
   await Promise.all(checks)
 }
 
 /**
+ * @param {string} node
+ * @param {CheckResult} result
+ */
+function noteResult(node, result) {
+  const before = health.get(node)
+  const lastAnswer = result === 'passed' || result === 'failed' ? result : before?.lastAnswer
+  const silentChecks = result === 'silent' ? (before?.silentChecks ?? 0) + 1 : 0
+  health.set(node, { result, lastAnswer, silentChecks })
+  if (result !== before?.result) console.log(`Node ${node} ${WORDS[result]}.`)
+  if (silentChecks < SILENT_CHECKS_OF_LOST_NODE) return
+  // A node that has lost power never closes its connections.
+  for (const [client, its] of connections) if (its === node) client.destroy()
+}
+
+/**
+ * @param {string} node
+ * @param {BalancerSpec} spec
+ * @returns {Promise<CheckResult>}
+ */
+async function check(node, { healthCheckPort, listeners: [listener] }) {
+  const result = await askKubeProxy(node, healthCheckPort)
+  // After a long pause of kube-proxy, its queue of connections is full, and the kernel ignores further ones.
+  return result === 'silent' && listener && (await isReachable(node, listener.nodePort)) ? 'unanswered' : result
+}
+
+/**
  * @param {string} host
  * @param {number} port
- * @returns {Promise<Health>}
+ * @returns {Promise<CheckResult>}
  */
-function check(host, port) {
+function askKubeProxy(host, port) {
   return new Promise((resolve) => {
+    let hasConnected = false
     const options = { host, port, path: '/healthz', agent: false, signal: AbortSignal.timeout(CHECK_TIMEOUT_MS) }
-    const request = get(options, (answer) => resolve(answer.resume().statusCode === 200 ? 'healthy' : 'unhealthy'))
-    request.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
-      resolve(code === 'ECONNREFUSED' || code === 'ECONNRESET' ? 'unhealthy' : 'silent'),
+    const request = get(options, (answer) => resolve(answer.resume().statusCode === 200 ? 'passed' : 'failed'))
+    request.on('socket', (socket) =>
+      socket.on('connect', () => {
+        hasConnected = true
+      }),
     )
+    request.on('error', (error) => resolve(hasConnected || isRefusal(error) ? 'unanswered' : 'silent'))
   })
+}
+
+/**
+ * @param {string} host
+ * @param {number} port
+ */
+async function isReachable(host, port) {
+  const socket = connect({ host, port, signal: AbortSignal.timeout(CHECK_TIMEOUT_MS) })
+  const answered = await once(socket, 'connect').then(() => true, isRefusal)
+  socket.destroy()
+  return answered
+}
+
+/** @param {NodeJS.ErrnoException} error */
+function isRefusal({ code }) {
+  return code === 'ECONNREFUSED' || code === 'ECONNRESET'
 }
