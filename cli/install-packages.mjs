@@ -31,13 +31,14 @@ const ANY_REGISTRY = 'registry.invalid'
 
 /** @param {string} root the folder with package.json */
 export function installPackages(root, { needsTools = false, triesPrograms = false } = {}) {
-  if (triesPrograms && installedPackages(root) && hasDamagedProgram(root)) {
-    console.error('A program in node_modules does not run, so the packages are installed again.')
-    rmSync(join(root, RECORD))
-  }
-  const { installed, wanted, isComplete, hasTools, lacksOnlyTools } = readState(root, needsTools)
+  const { installed, wanted, isDamaged, isComplete, hasTools, lacksOnlyTools } = readState(
+    root,
+    needsTools,
+    triesPrograms,
+  )
   if (isComplete) return
-  if (lacksOnlyTools) console.error('Installing the development tools (once) …')
+  if (isDamaged) console.error('A program in node_modules does not run, so the packages are installed again …')
+  else if (lacksOnlyTools) console.error('Installing the development tools (once) …')
   else console.error(installed ? 'Updating dependencies …' : 'Installing dependencies (once) …')
   // We install into a separate folder because npm removes the old packages first. If the download then failed, the
   // learner would have no packages at all.
@@ -45,10 +46,11 @@ export function installPackages(root, { needsTools = false, triesPrograms = fals
   prepareDraft(root, draft, wanted)
   const withTools = needsTools || hasTools
   const failure = runNpm(draft, wanted, withTools) ?? describeDropped(draft, withTools)
-  if (failure === undefined) withLock(root, () => takeDraft(draft, root, needsTools))
+  if (failure === undefined) withLock(root, () => takeDraft(draft, root, needsTools, isDamaged))
   removeDrafts(root)
   if (failure === undefined) return
-  const canContinue = installed && (hasTools || !needsTools) && droppedPackages(root, needsTools).length === 0
+  const canContinue =
+    installed && !isDamaged && (hasTools || !needsTools) && droppedPackages(root, needsTools).length === 0
   const next = canContinue
     ? 'The command continues with the packages that were installed before.'
     : 'Solve this problem, then run the command again.'
@@ -56,21 +58,22 @@ export function installPackages(root, { needsTools = false, triesPrograms = fals
   if (!canContinue) process.exit(1)
 }
 
-/** @param {string} root @param {boolean} needsTools */
-function readState(root, needsTools) {
+/** @param {string} root @param {boolean} needsTools @param {boolean} triesPrograms */
+function readState(root, needsTools, triesPrograms) {
   const installed = installedPackages(root)
+  const isDamaged = triesPrograms && installed !== undefined && hasDamagedProgram(root)
   const wanted = wantedPackages(root)
   const hasTools = Object.values(installed ?? {}).some(({ dev }) => dev)
-  const isComplete = installed && wanted && hasAll(installed, needsTools ? wanted : withoutTools(wanted))
-  const lacksOnlyTools =
-    installed && wanted && !hasTools && hasAll(installed, withoutTools(wanted)) && hasAll(wanted, installed)
-  return { installed, wanted, isComplete, hasTools, lacksOnlyTools }
+  const isUsable = installed && wanted && !isDamaged
+  const isComplete = isUsable && hasAll(installed, needsTools ? wanted : withoutTools(wanted))
+  const lacksOnlyTools = isUsable && !hasTools && hasAll(installed, withoutTools(wanted)) && hasAll(wanted, installed)
+  return { installed, wanted, isDamaged, isComplete, hasTools, lacksOnlyTools }
 }
 
-/** @param {string} draft @param {string} root @param {boolean} needsTools */
-function takeDraft(draft, root, needsTools) {
+/** @param {string} draft @param {string} root @param {boolean} needsTools @param {boolean} wasDamaged */
+function takeDraft(draft, root, needsTools, wasDamaged) {
   // Another command may have installed packages in the meantime, and may be using them now.
-  const { wanted, isComplete, lacksOnlyTools } = readState(root, needsTools)
+  const { wanted, isComplete, lacksOnlyTools } = readState(root, needsTools, wasDamaged)
   if (isComplete) return
   if (lacksOnlyTools) addPackages(draft, root)
   else replacePackages(draft, root)

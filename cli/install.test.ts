@@ -136,6 +136,13 @@ it('doctor installs the packages again if a program among them does not run', ()
   expect(doctor("process.kill(process.pid, 'SIGKILL')")).toEqual({ status: 0, stderr, hasEarlier: false })
 })
 
+it('a doctor that cannot download them leaves the other commands working', () => {
+  have(WANTED)
+  writeFiles(root, { 'node_modules/rolldown/index.js': 'process.exit(1)' })
+  expect(install('offline', {}, { triesPrograms: true })).toMatchObject({ status: 1, hasEarlier: true })
+  expect(install('offline')).toEqual({ status: 0, stderr: '', hasEarlier: true })
+})
+
 it('the packages of another platform are replaced once, and the lock file stays as it is', () => {
   have({ ...WANTED, ...ELSEWHERE })
   expect(install('online')).toEqual({ status: 0, stderr: expect.stringContaining('Installing'), hasEarlier: false })
