@@ -6,8 +6,10 @@
  * a command that has failed halfway can simply be typed again.
  */
 import type Dockerode from 'dockerode'
+import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 import { type ClusterDirectory, nameFlag } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
+import { isCriRuntime } from '../data/runtime-names.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
 import { readLayout } from '../network/layout.ts'
 import { killContainersOfNode, nodeContainerName, startNodeContainer } from '../network/node-container.ts'
@@ -33,6 +35,8 @@ export async function switchNodeOff(directory: ClusterDirectory, node: string): 
   const haveEnded = (now: ClusterState) => components.every((name) => now.components[name]?.stopped)
   await waitForSupervisor(directory, isHeard, `switch ${node} off`, (now) => isOff(now, node) && haveEnded(now))
   if (docker) await killContainersOfNode(docker, dockerName, node)
+  // With these runtimes, the kubelet has mounted the volumes in memory on this machine, where they would survive.
+  if (isCriRuntime(state.runtime)) await unmountBelow(directory.kubeletFolder(node))
   return switchedOffNote(directory.name, node)
 }
 

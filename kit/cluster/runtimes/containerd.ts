@@ -42,6 +42,8 @@ sandbox_image = "${PAUSE_IMAGE}"
 stream_server_address = "${network.nodeIp}"
 netns_mounts_under_state_dir = true
 restrict_oom_score_adj = true
+# As with Docker, a pod may listen on port 80 without root.
+enable_unprivileged_ports = true
 
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = ${tomlString(network.pluginFolder)}

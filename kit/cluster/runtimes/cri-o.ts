@@ -49,6 +49,8 @@ container_exits_dir = ${tomlString(runFolder, 'exits')}
 container_attach_socket_dir = ${tomlString(runFolder, 'attach')}
 namespaces_dir = ${tomlString(runFolder)}
 hooks_dir = []
+# As with Docker, a pod may listen on port 80 without root.
+default_sysctls = ["net.ipv4.ip_unprivileged_port_start=0"]
 
 [crio.runtime.runtimes.runc]
 runtime_root = ${tomlString(runFolder, 'runc')}

@@ -23,16 +23,30 @@ const SHARE_FOLDER = `
   mount --rbind "$1" "$1" && mount --make-rshared "$1"`
 
 /**
- * The holder reads its process id before it mounts the node's /proc, so that it gets the id that this machine knows.
- * The runtime pulls images from the node's network, so it needs the node's name server.
+ * The runtime pulls images from the node's network, so it needs the node's name server. A mount on resolv.conf is lost
+ * when the machine replaces that file, as on another Wi-Fi. So the namespace gets an overlay on /etc with a file of its
+ * own, and the mount is only for a kernel that refuses the overlay. An overlay does not show mounts below /etc, such as
+ * the hosts file of a dev container.
  */
+export const USE_OWN_RESOLV_CONF = `
+  layer=$run_folder/etc
+  mkdir "$layer"
+  mount -t tmpfs tmpfs "$layer"
+  mkdir -m 755 "$layer/upper" "$layer/work"
+  cp "$run_folder/resolv.conf" "$layer/upper"
+  chmod 644 "$layer/upper/resolv.conf"
+  ! mountpoint -q /etc/hosts || cp -p /etc/hosts "$layer/upper"
+  mount -t overlay -o "lowerdir=/etc,upperdir=$layer/upper,workdir=$layer/work" overlay /etc ||
+    [ ! -e /etc/resolv.conf ] || mount --bind "$run_folder/resolv.conf" /etc/resolv.conf`
+
+/** The holder reads its process id before it mounts the node's /proc, so that it gets the id that this machine knows. */
 const HOLD = `
   set -e
   run_folder=$1
   shift
   read -r pid _ </proc/self/stat
   mount -t proc proc /proc
-  [ ! -e /etc/resolv.conf ] || mount --bind "$run_folder/resolv.conf" /etc/resolv.conf
+  ${USE_OWN_RESOLV_CONF}
   for folder in "$@"; do
     mkdir -p "$folder"
     mount -t tmpfs tmpfs "$folder"

@@ -69,7 +69,17 @@ function checksOf(firstRuntime: RuntimeName): void {
   })
 
   it('serves node ports, load balancers, host ports and the network of the node', async () => {
-    await kubectl('expose', 'deployment', 'hello', '--name', 'front', '--type', 'LoadBalancer', '--port', '8080')
+    await kubectl(
+      'expose',
+      'deployment',
+      'hello',
+      '--name',
+      'front',
+      '--type',
+      'LoadBalancer',
+      '--port=8000',
+      '--target-port=8080',
+    )
     const nodePort = await field('service/front', '.spec.ports[0].nodePort')
     const url = () => field('service/front', `.metadata.annotations.${URL_ANNOTATION}`)
     await soon(async () => expect(await askFromHere(await url())).toContain('hello-'))
@@ -102,6 +112,11 @@ function checksOf(firstRuntime: RuntimeName): void {
     expect(await inPod('volumes', 'grep " /memory " /proc/mounts')).toContain('tmpfs')
   })
 
+  it('lets a pod without root listen on port 80', async () => {
+    const listen = 'process.setuid(1000); net.createServer().listen(80, () => process.exit())'
+    await kubectl('exec', 'client', '--', 'node', '-e', listen)
+  })
+
   it('measures pods for kubectl top', async () => {
     await soon(async () => expect(await kubectl('top', 'pod', 'volumes')).toMatch(/volumes\s+\d+m\s+[1-9]\d*Mi/))
   })
@@ -130,12 +145,14 @@ function checksOf(firstRuntime: RuntimeName): void {
 
   it('ends the pods of a node that is switched off, and starts them again', async () => {
     const url = `http://${await nodeIp('node-1')}:8081`
+    await inPod('volumes', 'touch /memory/before')
     await command('stop', 'node-1')
     expect(cluster.state().components[`${runtime}-node-1`]?.stopped).toBe(true)
     await expect(askFromHere(url)).rejects.toThrow()
     await command('start', 'node-1')
     await soon(async () => expect(await askFromHere(url)).toContain('volumes'))
     await soon(async () => expect(await restartsOf('volumes')).toBe('1'))
+    expect(await inPod('volumes', 'ls /memory')).toBe('note')
   })
 
   it('leaves nothing behind after its supervisor was killed', async () => {
