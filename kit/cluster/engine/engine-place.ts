@@ -17,6 +17,11 @@ export function engineAddress(): string {
   return process.env.DOCKER_HOST || USUAL_ADDRESS
 }
 
+/** Whether this is the address of the engine that root runs on a Linux machine. */
+export function isSystemSocket(address: string): boolean {
+  return /^unix:\/\/(\/var)?\/run\/docker\.sock$/.test(address)
+}
+
 /** Whether the engine's bridges are on this machine. */
 export async function isEngineHere(docker: Dockerode): Promise<boolean> {
   if (process.platform !== 'linux') return false

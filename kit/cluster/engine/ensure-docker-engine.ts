@@ -10,6 +10,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { TimeLimitError } from '../images/time-limit.ts'
 import { createEngineClient } from './engine-client.ts'
+import { engineOfSudoUser } from './engine-of-user.ts'
+import { isSystemSocket } from './engine-place.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
 import { followLegacyFirewall } from './iptables-backend.ts'
 import { delegateControllers } from './nested-cgroups.ts'
@@ -67,7 +69,12 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
       ? 'Start it: sudo systemctl start docker.'
       : 'Install one (Debian, Ubuntu: sudo apt-get install docker.io), or start it: sudo systemctl start docker.'
   }
-  if (!(await hasProgram('dockerd')) && !(await hasProgram('apt-get'))) {
+  if (await hasProgram('dockerd')) return undefined
+  const engineOfUser = await engineOfSudoUser()
+  if (engineOfUser) {
+    return `Root does not see your own engine (${engineOfUser}), and a second one could damage it, so none is installed. Repeat your command without sudo, and without --runtime.`
+  }
+  if (!(await hasProgram('apt-get'))) {
     return "Install Docker Engine with this system's package manager, start it, and try again."
   }
   return undefined
@@ -75,7 +82,7 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
 
 /** @param address of the engine, if it is not the default one */
 export function howToGetPermission(address: string | undefined, platform: NodeJS.Platform): string {
-  if (platform === 'linux' && (!address || /^unix:\/\/(\/var)?\/run\/docker\.sock$/.test(address))) {
+  if (platform === 'linux' && (!address || isSystemSocket(address))) {
     return 'Allow it: sudo usermod -aG docker $USER, then log in again.'
   }
   if (platform === 'win32' && (!address || address.startsWith('npipe:'))) {

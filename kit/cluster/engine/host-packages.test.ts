@@ -24,6 +24,6 @@ it.each([
 
   expect(await aptInstall(PACKAGES, [COMMAND_PACKAGE])).toBeUndefined()
   const installed = readFileSync(join(folder, 'log'), 'utf8').trim().split('\n').at(-1)?.split(' ') ?? []
-  expect(installed).toEqual(expect.arrayContaining(['docker.io', 'ca-certificates']))
+  expect(installed).toEqual(expect.arrayContaining(['--no-remove', 'docker.io', 'ca-certificates']))
   expect(installed.includes('docker-cli')).toBe(isKnown)
 })

@@ -9,6 +9,8 @@ export async function hasProgram(name: string): Promise<boolean> {
 }
 
 /**
+ * If a package conflicts with one that is installed, this fails, and removes nothing.
+ *
  * @param ifKnown packages that not every version of Debian has
  * @returns what apt-get complained about, or undefined when all are installed.
  */
@@ -21,7 +23,7 @@ export async function aptInstall(
   await aptGet('update')
   const wanted = [...packages]
   for (const name of ifKnown) if ((await runProgram('apt-cache', ['show', name])).ok) wanted.push(name)
-  const result = await aptGet('-y', 'install', '--no-install-recommends', ...wanted)
+  const result = await aptGet('-y', 'install', '--no-remove', '--no-install-recommends', ...wanted)
   return result.ok ? undefined : result.stderr.trimEnd()
 }
 
