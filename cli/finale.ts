@@ -19,8 +19,9 @@ import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { obstacleToInstalling, refusalOf } from '#cluster/engine/ensure-docker-engine.ts'
 import { hasCluster, removeOwnVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
-import { tearDown } from '#cluster/operations/teardown.ts'
-import { runningState } from '#cluster/processes/running-state.ts'
+import { cleanUp } from '#cluster/operations/teardown.ts'
+import { contentsOf, describeHolder, lockCluster } from '#cluster/processes/cluster-lock.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { claimDirectory } from '#cluster/small/small-cluster.ts'
 import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
@@ -88,16 +89,20 @@ async function demandDocker(docker: Dockerode): Promise<void> {
 async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
   const { name, root } = directory
   const marker = join(root, 'finale')
-  if (await runningState(directory)) {
+  await demandRightsFor(directory)
+  // This process keeps the lock until it exits.
+  const lock = await lockCluster(directory, 'supervisor')
+  if ('holder' in lock) {
+    if (lock.holder.role === 'command') throw new UsageError(describeHolder(directory, lock.holder))
     throw new UsageError(`The cluster "${name}" is running already. Stop it: npm run cluster -- down${nameFlag(name)}`)
   }
   if (hasCluster(directory) && !existsSync(marker)) {
     throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
   }
-  await tearDown(directory)
+  await cleanUp(directory)
   const volumeNote = await removeOwnVolume(createEngineClient(), directory)
   if (volumeNote) console.log(volumeNote)
-  rmSync(root, { recursive: true, force: true })
+  for (const path of contentsOf(directory)) rmSync(path, { recursive: true, force: true })
   claimDirectory(directory, true)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
 }

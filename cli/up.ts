@@ -50,8 +50,15 @@
 
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
-import { clusterDirectory, createDirectories, nameFlag } from '#cluster/data/cluster-directory.ts'
-import { demandRightsFor, runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
+import {
+  type ClusterDirectory,
+  clusterDirectory,
+  createDirectories,
+  nameFlag,
+} from '#cluster/data/cluster-directory.ts'
+import { describeHolder, type Holder, lockCluster } from '#cluster/processes/cluster-lock.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
+import { runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
@@ -60,7 +67,7 @@ import { isUsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
-import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
+import { giveUpWaiting, stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, ownCodeLines, type StartupResult, sayHowToUse } from './up/messages.ts'
 
 const FOLLOW_EVERY_MS = 200
@@ -77,20 +84,32 @@ try {
 process.exit()
 
 async function up(flags: UpFlags): Promise<number> {
-  const running = await runningState(clusterDirectory(flags.name))
-  demandRightsFor(clusterDirectory(flags.name))
-  if (running) {
-    console.error(`The cluster "${flags.name}" is running already (process ${running.supervisorPid}).`)
-    console.error(`Stop it with "npm run cluster -- down${nameFlag(flags.name)}", or give the new one another --name.`)
-    for (const note of stoppedNotes(flags.name, running)) console.error(note)
+  const directory = clusterDirectory(flags.name)
+  await demandRightsFor(directory)
+  // This process keeps the lock until it exits. With --detach, the process that it starts takes the lock over.
+  const lock = await lockCluster(directory, 'supervisor', process.send && process.ppid)
+  if ('holder' in lock) {
+    console.error(await whyNotAgain(directory, lock.holder))
     return 1
   }
   // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
-  claimDirectory(clusterDirectory(flags.name), isAllSmall(flags.small))
+  claimDirectory(directory, isAllSmall(flags.small))
   return flags.detach ? bootDetached(flags) : bootHere(flags)
 }
 
+async function whyNotAgain(directory: ClusterDirectory, holder: Holder): Promise<string> {
+  if (holder.role === 'command') return describeHolder(directory, holder)
+  const { name } = directory
+  const state = await runningState(directory)
+  return [
+    `The cluster "${name}" is ${state ? 'running' : 'starting'} already (process ${holder.pid}).`,
+    `Stop it with "npm run cluster -- down${nameFlag(name)}", or give the new one another --name.`,
+    ...(state ? stoppedNotes(name, state) : []),
+  ].join('\n')
+}
+
 async function bootHere(flags: UpFlags): Promise<number> {
+  process.on('SIGTERM', giveUpWaiting)
   // With --detach, another process needs them.
   const { createCluster } = await import('#cluster/boot/boot.ts')
   const { bootWithProgress } = await import('./up/progress.ts')
@@ -98,6 +117,7 @@ async function bootHere(flags: UpFlags): Promise<number> {
   const startedMs = Date.now()
   const cluster = createCluster({ ...flags, apiServerPort: flags.port, ...ownCode })
   const interruption = stopOnSignal(cluster)
+  process.off('SIGTERM', giveUpWaiting)
   const starter = starterOf(interruption)
   let failure: string | undefined
   let findings: Omit<StartupResult, 'tookMs'> = { limits: [], faults: [] }

@@ -14,7 +14,7 @@ import { recordFailure, recordStart } from '#cluster/data/last-start.ts'
 import { inodeOf } from '#cluster/data/other-folders.ts'
 import { claimVolume, ensureVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { CLUSTER_LABEL, FOLDER_LABEL } from '#cluster/network/network.ts'
-import { refuseSecondCopy } from '#cluster/network/ownership.ts'
+import { claimClusterNetwork, refuseSecondCopy } from '#cluster/network/ownership.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -292,6 +292,20 @@ describe.runIf(process.platform === 'linux')('an engine', () => {
     vi.stubEnv('DOCKER_HOST', engine.address)
     await type('kit', `clean ${volume}`)
     expect(engine.names('volumes')).toEqual([])
+  })
+
+  it('that keeps an empty network is quoted, the data is deleted, and the next start has that network', async () => {
+    await start('kit')
+    addContainers('kit')
+    const refusal = 'network bm-default has active endpoints'
+    const IPAM = { Config: [{ Subnet: '10.249.0.0/16' }] }
+    Object.assign(engine.items.networks[0]!, { refusal, IPAM })
+    const said = await type('kit', 'down --delete-data')
+    for (const text of ['its data is deleted', refusal, 'restart Docker']) expect(said).toContain(text)
+    expect([engine.names('containers'), engine.names('volumes')]).toEqual([[], []])
+    expect(existsSync(clusterIn('kit').root)).toBe(false)
+    const network = await claimClusterNetwork(engine.docker, clusterIn('kit'), { avoid: [] })
+    expect(network).toMatchObject({ dockerName: 'default', subnet: '10.249.0.0/16' })
   })
 
   it('whose volumes were pruned starts an empty cluster only after the command that it names', async () => {

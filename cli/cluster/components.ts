@@ -3,7 +3,8 @@
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import { askToLoad } from '#cluster/processes/control-socket.ts'
-import { demandRightsFor, noSuchComponent, runningState } from '#cluster/processes/running-state.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
+import { noSuchComponent, runningState } from '#cluster/processes/running-state.ts'
 import { readPart } from '#cluster/readiness/boot-journal.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
@@ -66,7 +67,7 @@ export async function load({ name }: { name: string }): Promise<void> {
   const directory = clusterDirectory(name)
   const state = await runningState(directory)
   if (!state?.watch) throw new UsageError(`The cluster "${name}" is not running with --watch, so nothing was loaded.`)
-  demandRightsFor(directory)
+  await demandRightsFor(directory)
   const answer = await askToLoad(state.controlSocket)
   if (!answer) throw new UsageError('The process that manages the cluster has not answered. Its terminal may say why.')
   console.log(answer.message)

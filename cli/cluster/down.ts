@@ -4,7 +4,6 @@ import {
   type ClusterDirectory,
   clusterDirectories,
   clusterDirectory,
-  nameFlag,
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
@@ -14,18 +13,23 @@ import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
 import { tearDown } from '#cluster/operations/teardown.ts'
-import { demandRightsFor, runningState } from '#cluster/processes/running-state.ts'
+import { contentsOf, describeHolder, holderOf, lockCluster } from '#cluster/processes/cluster-lock.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 
 export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
-  demandRightsFor(directory)
-  if (await runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
+  await demandRightsFor(directory)
+  if ((await holderOf(directory))?.role === 'supervisor') console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
   const start = `"${startCommand(directory)}"`
-  const { found, sameNameElsewhere, unreachedEngine, hasEngine } = await tearDown(directory)
+  let deletion: string | undefined
+  const hadCluster = hasCluster(directory)
+  const { found, sameNameElsewhere, unreachedEngine, stuckNetwork, hasEngine } = await tearDown(directory, async () => {
+    if (deleteData) deletion = hadCluster ? await deleteDataOf(directory) : noSuchData(name)
+  })
   const said = {
     running:
       `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it. ` +
@@ -33,7 +37,8 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
     leftovers: `Removed what was left of the cluster "${name}" after a crash.`,
     nothing: `The cluster "${name}" was not running, and nothing was removed.`,
   }
-  console.log(deleteData ? await deleteDataOf(directory) : said[found])
+  console.log(deletion ?? said[found])
+  if (stuckNetwork) console.log(stuckNetwork)
   if (unreachedEngine) {
     console.log(
       `Its last start used the Docker engine at ${unreachedEngine}, which this command has not reached. ` +
@@ -43,7 +48,7 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   if (sameNameElsewhere === '?' || (sameNameElsewhere && !isGone(sameNameElsewhere)))
     console.log(`Another cluster of this name was not stopped. It belongs to ${sameNameElsewhere}: stop it there.`)
   // A cluster with simulated pods needs no engine.
-  if (!hasEngine) return
+  if (!hasEngine || stuckNetwork) return
   for (const leftover of await findLeftovers(createEngineClient(), clusterDirectories()).catch(() => [])) {
     if ([directory.root, sameNameElsewhere].includes(leftover.folder)) console.log(describeLeftover(leftover))
   }
@@ -66,26 +71,28 @@ export async function clean(name: string): Promise<void> {
 
 export async function adopt({ name }: { name: string }, volume: string): Promise<void> {
   const directory = clusterDirectory(name)
-  if (await runningState(directory)) {
-    throw new UsageError(`The cluster "${name}" is running. Stop it first: npm run cluster -- down${nameFlag(name)}`)
-  }
+  await demandRightsFor(directory)
+  const lock = await lockCluster(directory, 'command')
+  if ('holder' in lock) throw new UsageError(describeHolder(directory, lock.holder))
   const before = volumeOf(directory)?.name
-  await adoptVolume(createEngineClient(), directory, volume)
+  await adoptVolume(createEngineClient(), directory, volume).finally(lock.release)
   console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
   console.log('If the data is that of a small cluster, add --small to that start.')
   if (before && before !== volume) console.log(`The volume that it had before, ${before}, has not been changed.`)
 }
 
+function noSuchData(name: string): string {
+  return `This folder has no cluster "${name}", so no data was deleted. --name chooses another one.`
+}
+
 /** Returns what has been deleted, and what has not. */
 async function deleteDataOf(directory: ClusterDirectory): Promise<string> {
   const { name, root, layoutFile } = directory
-  if (!hasCluster(directory))
-    return `This folder has no cluster "${name}", so no data was deleted. --name chooses another one.`
   const hasOwnEtcd = readJsonFile<ClusterLayout>(layoutFile)?.etcdMembers?.length !== 0
   const volumeNote = await removeOwnVolume(createEngineClient(), directory)
   // A kubelet that was killed may have left a folder of the host mounted there.
   await unmountBelow(root)
-  await deleteFolderOfPods(root)
+  for (const path of contentsOf(directory)) await deleteFolderOfPods(path)
   const remains = volumeNote ?? (hasOwnEtcd ? undefined : 'Its objects stay in the etcd of --etcd-endpoints.')
   if (remains) return `The cluster "${name}" is stopped, and its files in this folder are deleted.\n${remains}`
   return `The cluster "${name}" is stopped, and its data is deleted.`

@@ -1,6 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+/** @module-tag own-process */
+import { chownSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { isAccepted, recordAccepted } from '#cluster/data/accepted-code.ts'
 import { clusterDirectory, createDirectories } from '#cluster/data/cluster-directory.ts'
@@ -17,6 +18,7 @@ function damagedCluster() {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
   onTestFinished(() => {
     vi.restoreAllMocks()
+    vi.unstubAllEnvs()
     rmSync(base, { recursive: true })
   })
   const directory = clusterDirectory('default')
@@ -41,6 +43,15 @@ it('needs a name if there is a small cluster, and then names even the default on
   await restore({ name: 'default', isNamed: true }, '')
   expect(data()).toBe('clean')
   expect(output()).toContain('-set-aside --name default')
+})
+
+it.runIf(process.getuid?.() === 0)('gives the restored files to the user behind sudo', async () => {
+  const { directory } = damagedCluster()
+  const nobody = 65_534
+  chownSync(dirname(dirname(directory.root)), nobody, nobody)
+  for (const name of ['SUDO_UID', 'SUDO_GID']) vi.stubEnv(name, String(nobody))
+  await restore({ name: 'default', isNamed: false }, '')
+  expect(statSync(join(directory.data, 'etcd-1/wal')).uid).toBe(nobody)
 })
 
 it('does not call data clean that it had set aside', async () => {

@@ -1,12 +1,15 @@
 /** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1 or 2 ran. */
 import { forgetAccepted } from '#cluster/data/accepted-code.ts'
-import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { type ClusterDirectory, clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { dateOfCopy, isSetAside, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
 import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { volumeOf } from '#cluster/host/host-volume.ts'
 import { runChoreOnData } from '#cluster/host/volume-data.ts'
-import { orphanedComponents, runningState } from '#cluster/processes/running-state.ts'
+import { handOverCluster } from '#cluster/operations/hand-over-cluster.ts'
+import { describeHolder, lockCluster } from '#cluster/processes/cluster-lock.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
+import { orphanedComponents } from '#cluster/processes/running-state.ts'
 import { hasSmallData, SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 
@@ -14,10 +17,24 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 export async function restore({ name, isNamed }: { name: string; isNamed: boolean }, wanted: string): Promise<void> {
   const directory = clusterDirectory(name)
   if (!isNamed && name !== SMALL_CLUSTER) refuseIfSmallIsPossible(wanted)
-  const command = (words: string) => commandFor(name, words)
-  if ((await runningState(directory)) || (await orphanedComponents(directory)).length > 0) {
-    throw new UsageError(`The cluster "${name}" is running. Stop it first: ${command('down')}`)
+  await demandRightsFor(directory)
+  const lock = await lockCluster(directory, 'command')
+  const isRunning = () => new UsageError(`The cluster "${name}" is running. Stop it first: ${commandFor(name, 'down')}`)
+  if ('holder' in lock) {
+    throw lock.holder.role === 'supervisor' ? isRunning() : new UsageError(describeHolder(directory, lock.holder))
   }
+  try {
+    if ((await orphanedComponents(directory)).length > 0) throw isRunning()
+    await restoreCopy(directory, wanted)
+  } finally {
+    handOverCluster(directory)
+    lock.release()
+  }
+}
+
+async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise<void> {
+  const { name } = directory
+  const command = (words: string) => commandFor(name, words)
   const wayBack = readWayBack(directory)
   const volume = wayBack?.inVolume ? volumeOf(directory) : undefined
   const { restored, setAside, copies }: RestoreResult = volume

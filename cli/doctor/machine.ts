@@ -6,11 +6,11 @@ import { createServer } from 'node:net'
 import { availableParallelism, devNull } from 'node:os'
 import { join } from 'node:path'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
+import { howToTakeBack } from '#cluster/processes/rights.ts'
 import { versionNumber } from '#course/version-number.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { availableMemoryBytes } from '#kit/system/memory.ts'
-import { shellWord } from '../user-shell.mjs'
 
 /** One thing that something needs, and whether this machine has it. */
 export interface Finding {
@@ -96,7 +96,7 @@ export function rights(root = repositoryRoot): Finding {
     : []
   const closed = directories.find((directory) => !mayUse(directory))
   if (!closed) return { what, verdict: 'fine', found: directories.length > 0 ? 'yours' : 'none yet' }
-  const remedy = `This happens after a start with sudo. To take ownership: sudo chown -R $USER ${shellWord(clusters)}`
+  const remedy = `This happens after a start with sudo. ${howToTakeBack(closed)}`
   return { what, verdict: 'missing', found: `${closed} belongs to another user`, remedy }
 }
 

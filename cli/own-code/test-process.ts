@@ -21,6 +21,7 @@ import { filesLoadedBy } from '#course/runner/verdict/loaded-files.ts'
 import { indent, PAGE_WIDTH } from '#course/terminal/layout.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { handOverCaches } from '#kit/system/hand-over.mjs'
 import { solutionFile } from '#loading/whose-file.ts'
 import { leadAfterSave, namePart, stepAtWork } from './lead.ts'
 import {
@@ -62,6 +63,8 @@ export type TestMessage =
 
 const TYPES_WAIT_MS = 5_000
 
+// Under sudo, the user's own commands must be able to use what these tests write.
+process.on('exit', () => handOverCaches(root))
 const job: TestJob = JSON.parse(process.argv[2]!)
 const { files: saved, newest = saved, functions = [] } = job
 const lab: Lab = readCatalog().find(({ number }) => number === job.lab)!

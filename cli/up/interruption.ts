@@ -59,6 +59,12 @@ export function stopOnSignal(
   return { requested: () => requested, exitCode, request: (signal) => void request(signal) }
 }
 
+/** For a start that has nothing to clean up yet, such as one that waits for tests when `down` ends it. */
+export function giveUpWaiting(): never {
+  console.error('\nThe start was stopped before the cluster had begun to run.')
+  process.exit(0)
+}
+
 /** After the second Ctrl-C. */
 export function leaveAtOnce(clusterName: string): never {
   const down = `npm run cluster -- down${nameFlag(clusterName)}`

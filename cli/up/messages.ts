@@ -6,9 +6,8 @@ import { runningFunctions } from '#cluster/components/bundle-programs.ts'
 import { heldBackLabs } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
-import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
-import { withSudo } from '#cluster/processes/running-state.ts'
+import { asOwner } from '#cluster/processes/rights.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { ownSteps } from '#course/runner/reports/running-parts.ts'
@@ -33,7 +32,7 @@ export interface StartupResult {
 
 const TRY_LOAD_BALANCER = [
   'Give it a load balancer, and find its URL among the annotations:',
-  '    kubectl expose deployment hello --name front --type LoadBalancer --port 8080',
+  '    kubectl expose deployment hello --name front --type LoadBalancer --port 8000 --target-port 8080',
   '    kubectl describe service front',
 ]
 const CLOUD_NOTE = 'With --cloud, step 4.9 does not run. A given controller asks Docker for load balancers instead.'
@@ -75,8 +74,6 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   const manifest = join(repositoryRoot, 'kit/examples', isAllSmall(flags.small) ? 'small/web.yaml' : 'hello.yaml')
   const example = withSlashes(relative(process.cwd(), manifest))
   const otherCluster = otherClusterWarning()
-  const asOwner = (command: string) =>
-    isCriRuntime(flags.runtime) && process.env.SUDO_UID ? withSudo(command) : command
   const thingsToTry = [
     'Things to try:',
     '    kubectl get nodes -o wide',

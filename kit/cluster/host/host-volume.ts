@@ -16,6 +16,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
+import { LOCK_FILE } from '#kit/system/folder-lock.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import {
   type ClusterDirectory,
@@ -181,7 +182,7 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
 }
 
 export function hasCluster({ root }: ClusterDirectory): boolean {
-  return existsSync(root) && listFolder(root).some((file) => !RETIRED_FILE.test(file))
+  return existsSync(root) && listFolder(root).some((file) => !RETIRED_FILE.test(file) && !LOCK_FILE.test(file))
 }
 
 export async function removeVolume(docker: Dockerode, name: string): Promise<void> {

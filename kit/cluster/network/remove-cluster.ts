@@ -8,38 +8,69 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { hasOldLabels } from '#kubelet/given/docker/docker-labels.ts'
 import { removeNamedVolumes } from '#kubelet/given/docker/podman-volumes.ts'
-import { BALANCER_LABEL, CLUSTER_LABEL } from './network.ts'
+import { BALANCER_LABEL, CLUSTER_LABEL, networkName } from './network.ts'
 
 type Found = Pick<Dockerode.ContainerInfo, 'Id' | 'Names' | 'Labels'> & Partial<Pick<Dockerode.ContainerInfo, 'Mounts'>>
 
 const LAST_LOOK_MS = 250
 const MAX_LOOKS = 20
 
+/** The engine refuses to remove a network, although the cluster's containers are gone. */
+export class StuckNetwork extends Error {
+  override readonly name = 'StuckNetwork'
+  readonly removedContainers: number
+
+  constructor(clusterName: string, refusal: string, removedContainers: number) {
+    const network = networkName(clusterName)
+    super(
+      `The Docker engine refuses to remove the network ${network}. It says: ${refusal}\n` +
+        'That does no harm, because the next start uses this network again. To get rid of it, stop any container that ' +
+        `"docker network inspect ${network}" lists, or restart Docker if it lists none. Then type: ` +
+        `docker network rm ${network}`,
+    )
+    this.removedContainers = removedContainers
+  }
+}
+
+/** For `catch`, in a caller that can go on with the network in place. */
+export function asStuckNetwork(error: unknown): StuckNetwork {
+  if (error instanceof StuckNetwork) return error
+  throw error
+}
+
 /**
+ * Rejects with `StuckNetwork` if everything is gone but the network.
+ *
  * @param spared the name of a container that stays
  * @returns how many containers and networks there were.
  */
 export async function removeCluster(docker: Dockerode, clusterName: string, spared?: string): Promise<number> {
-  const count = await removeContainersAndNetworks(docker, clusterName, spared)
+  const removal = await removeContainersAndNetworks(docker, clusterName, spared).catch(asStuckNetwork)
   const { Volumes } = await docker.listVolumes({ filters: filtersFor(clusterName) })
   await removeNamedVolumes(docker, Volumes?.map(({ Name }) => Name) ?? [])
-  return count
+  if (removal instanceof StuckNetwork) throw removal
+  return removal
 }
 
 async function removeContainersAndNetworks(docker: Dockerode, clusterName: string, spared?: string): Promise<number> {
   const removed = new Set<string>()
   let looksInVain = 0
-  for (let look = 1; look <= MAX_LOOKS; look++) {
-    const found = await removeOnce(docker, clusterName, spared)
-    for (const id of found) removed.add(id)
-    looksInVain = found.length === 0 ? looksInVain + 1 : 0
+  for (let look = 1; ; look++) {
+    const { containers, networks, refusal } = await removeOnce(docker, clusterName, spared)
+    for (const id of [...containers, ...networks]) removed.add(id)
+    looksInVain = containers.length + networks.length === 0 ? looksInVain + 1 : 0
     if (removed.size === 0 || looksInVain === 2) return removed.size
+    if (look >= MAX_LOOKS && refusal && containers.length === 0) {
+      throw new StuckNetwork(clusterName, refusal, removed.size - networks.length)
+    }
+    if (look >= MAX_LOOKS && looksInVain === 0) {
+      throw new Error(
+        `The cluster "${clusterName}" still has containers after ${look} attempts to remove them. ` +
+          `"docker ps --all --filter label=${CLUSTER_LABEL}=${clusterName}" lists them. Restart Docker, and try again.`,
+      )
+    }
     if (looksInVain === 1 || look > 2) await sleep(LAST_LOOK_MS)
   }
-  throw new Error(
-    `The network of the cluster "${clusterName}" cannot be removed: another container uses it. ` +
-      `"docker network inspect bm-${clusterName}" names it; stop it, then try again.`,
-  )
 }
 
 /**
@@ -51,13 +82,17 @@ export async function removeAbandonedContainers(docker: Dockerode, clusterName: 
   await removeContainers(docker, (await containersOf(docker, clusterName)).filter(isAbandoned))
 }
 
-/** @returns the ids of what was there. */
-async function removeOnce(docker: Dockerode, clusterName: string, spared?: string): Promise<string[]> {
+/** @returns the ids of what was there, and the engine's words if it has refused to remove a network. */
+async function removeOnce(docker: Dockerode, clusterName: string, spared?: string) {
   const containers = (await containersOf(docker, clusterName)).filter(({ Names }) => !Names.includes(`/${spared}`))
   const areGone = await removeContainers(docker, containers)
   const networks = areGone ? await docker.listNetworks({ filters: filtersFor(clusterName) }) : []
-  await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(unlessGoneOrUsed)))
-  return [...containers, ...networks].map(({ Id }) => Id)
+  const refusals = await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(refusalIn)))
+  return {
+    containers: containers.map(({ Id }) => Id),
+    networks: networks.map(({ Id }) => Id),
+    refusal: refusals.find((refusal) => typeof refusal === 'string'),
+  }
 }
 
 function filtersFor(clusterName: string): { label: string[] } {
@@ -114,7 +149,8 @@ function unlessGone(error: { statusCode?: number }): undefined {
   if (error.statusCode !== 404 && error.statusCode !== 409) throw error
 }
 
-/** 403: a container has joined the network in the meantime. The next attempt finds it. */
-function unlessGoneOrUsed(error: { statusCode?: number }): void {
-  if (error.statusCode !== 403) unlessGone(error)
+/** A container may have joined the network in the meantime, and the next attempt finds it. Or the engine has miscounted. */
+function refusalIn(error: Error & { statusCode?: number; json?: { message?: string } }): string | undefined {
+  const isUsed = error.statusCode === 403 || error.message.includes('has active endpoints')
+  return isUsed ? (error.json?.message ?? error.message).trim() : unlessGone(error)
 }

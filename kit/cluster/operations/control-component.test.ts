@@ -6,8 +6,8 @@ import { killComponent, startComponent } from './control-component.ts'
 vi.mock('../components/bundle-programs.ts', () => ({
   bundlePrograms: () => Promise.reject(new Error('Build failed')),
 }))
+vi.mock('../processes/rights.ts', () => ({ demandRightsFor: async () => {} }))
 vi.mock('../processes/running-state.ts', () => ({
-  demandRightsFor: () => {},
   runningState: async () => ({ mine: '3', components: { running: { pid: 'none' }, stopped: { stopped: true } } }),
   switchedOffNodeOf: () => undefined,
 }))

@@ -16,8 +16,8 @@ import { type ClusterDirectory, nameFlag } from '../data/cluster-directory.ts'
 import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
 import { execInContainer } from '../network/container-exec.ts'
 import { type ComponentAction, sendComponentRequest } from '../processes/control-socket.ts'
+import { demandRightsFor } from '../processes/rights.ts'
 import {
-  demandRightsFor,
   noSuchComponent,
   readState,
   runningState,
@@ -101,7 +101,7 @@ async function findComponent(
 export async function demandRunning(directory: ClusterDirectory): Promise<ClusterState> {
   const state = await runningState(directory)
   if (!state) throw new Error(`The cluster "${directory.name}" is not running.`)
-  demandRightsFor(directory)
+  await demandRightsFor(directory)
   return state
 }
 

@@ -3,13 +3,11 @@
  * stays, so that the next start resumes.
  *
  * Ids are reused after a crash or a reboot. So a process of `state.json` is only ended when it is certainly ours: it
- * listens on the control socket, or its command line names this cluster's directory.
+ * holds the cluster's lock, listens on the control socket, or has this cluster's directory in its command line.
  */
 import { existsSync, rmSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { isAlive } from '#kit/system/processes.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
 import { lastStartOf, recordFailure } from '../data/last-start.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
@@ -18,13 +16,12 @@ import { engineAddress } from '../engine/engine-place.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { runChoreOnData } from '../host/volume-data.ts'
 import { ownerElsewhere, removeClusterOf } from '../network/ownership.ts'
-import { askToStop, removeDeadSocket } from '../processes/control-socket.ts'
-import { demandRightsFor, orphanedComponents, readState, runningState } from '../processes/running-state.ts'
+import { asStuckNetwork, StuckNetwork } from '../network/remove-cluster.ts'
+import { removeDeadSocket } from '../processes/control-socket.ts'
+import { orphanedComponents, readState } from '../processes/running-state.ts'
 import { removeRuntimeRemains } from '../runtimes/runtime-remains.ts'
 import { handOverCluster } from './hand-over-cluster.ts'
-
-const SUPERVISOR_GRACE_MS = 30_000
-const KILLED_GRACE_MS = 10_000
+import { killProcesses, stopSupervisor } from './stop-supervisor.ts'
 
 export interface TearDownReport {
   readonly found: 'running' | 'leftovers' | 'nothing'
@@ -32,26 +29,40 @@ export interface TearDownReport {
   readonly sameNameElsewhere?: string | undefined
   /** The address of the engine of the last start, if containers may be left there. */
   readonly unreachedEngine?: string | undefined
+  /** Why the engine has kept the cluster's empty network, and what to do. */
+  readonly stuckNetwork?: string | undefined
   /** Whether the engine of this terminal answers. */
   readonly hasEngine: boolean
 }
 
-/** Stops a running cluster and cleans up after a crashed one. */
-export async function tearDown(directory: ClusterDirectory): Promise<TearDownReport> {
-  const running = await runningState(directory)
-  demandRightsFor(directory)
-  if (running) {
-    if (!(await askToStop(running.controlSocket))) signal(running.supervisorPid, 'SIGTERM')
-    await untilGone([running.supervisorPid], SUPERVISOR_GRACE_MS)
-    if (isAlive(running.supervisorPid)) signal(running.supervisorPid, 'SIGKILL')
-    await untilGone([running.supervisorPid], KILLED_GRACE_MS)
+/**
+ * Stops a running cluster, and cleans up after a crashed one. Rejects if a process of the cluster does not end.
+ *
+ * @param whileLocked is called at the end, before another start can have the cluster
+ */
+export async function tearDown(
+  directory: ClusterDirectory,
+  whileLocked?: () => Promise<void>,
+): Promise<TearDownReport> {
+  const { wasRunning, release } = await stopSupervisor(directory)
+  try {
+    const report = await cleanUp(directory, wasRunning)
+    await whileLocked?.()
+    return report
+  } finally {
+    release()
   }
+}
+
+/** For the process that holds the cluster's lock. */
+export async function cleanUp(directory: ClusterDirectory, wasRunning = false): Promise<TearDownReport> {
   // A supervisor removes this file last, and only if it has removed the containers from its own engine.
-  const hasCleanedUp = running !== undefined && !existsSync(directory.stateFile)
+  const hasCleanedUp = wasRunning && !existsSync(directory.stateFile)
   const processes = await killLeftoverProcesses(directory)
   const docker = createEngineClient()
   const withDocker = await answers(docker)
-  const containers = withDocker ? await removeClusterOf(docker, directory) : 0
+  const removal = withDocker ? await removeClusterOf(docker, directory).catch(asStuckNetwork) : 0
+  const containers = removal instanceof StuckNetwork ? removal.removedContainers : removal
   await removeRuntimeRemains(directory)
   rmSync(directory.stateFile, { force: true })
   recordFailure(directory, undefined)
@@ -61,17 +72,19 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
   if (isReached || !lastEngine) await removePodSecrets(docker, directory, containers > 0)
   handOverCluster(directory)
   return {
-    found: running ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',
+    found: wasRunning ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',
     sameNameElsewhere: withDocker ? await ownerElsewhere(docker, directory) : undefined,
     unreachedEngine: isReached ? undefined : lastEngine,
+    stuckNetwork: removal instanceof StuckNetwork ? removal.message : undefined,
     hasEngine: withDocker,
   }
 }
 
 /** Removes the cluster's containers and network, and with them the nodes' own runtimes. */
 export async function removeNodes(docker: Dockerode, directory: ClusterDirectory): Promise<void> {
-  await removeClusterOf(docker, directory)
+  const removal = await removeClusterOf(docker, directory).catch(asStuckNetwork)
   await removeRuntimeRemains(directory)
+  if (removal instanceof StuckNetwork) throw removal
 }
 
 /** For a cluster whose containers are gone. A failure is only reported, because the cluster must stop in any case. */
@@ -95,23 +108,9 @@ export async function removePodSecrets(
 /** Ends components that outlived their supervisor, and waits until their ports are free. @returns how many there were. */
 export async function killLeftoverProcesses(directory: ClusterDirectory): Promise<number> {
   const pids = (await orphanedComponents(directory)).map(({ pid }) => pid)
-  for (const pid of pids) signal(pid, 'SIGKILL')
-  await untilGone(pids, KILLED_GRACE_MS)
+  await killProcesses(directory, pids)
   await removeDeadSocket(readState(directory)?.controlSocket)
   return pids.length
-}
-
-function signal(pid: number, name: NodeJS.Signals): void {
-  try {
-    process.kill(pid, name)
-  } catch {
-    // It has ended already.
-  }
-}
-
-async function untilGone(pids: readonly number[], timeoutMs: number): Promise<void> {
-  const deadlineMs = Date.now() + timeoutMs
-  while (Date.now() < deadlineMs && pids.some(isAlive)) await sleep(50)
 }
 
 async function answers(docker: Dockerode): Promise<boolean> {

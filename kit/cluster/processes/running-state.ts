@@ -6,7 +6,7 @@ import { listComponents, runtimeComponent } from '../components/component-list.t
 import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
 import { isGone, isSameFolder } from '../data/other-folders.ts'
-import { CRI_RUNTIMES, isCriRuntime } from '../data/runtime-names.ts'
+import { CRI_RUNTIMES } from '../data/runtime-names.ts'
 import { isListening } from './control-socket.ts'
 
 /** The state of a cluster whose supervisor runs, or undefined. Throws if it belongs to another user. */
@@ -52,24 +52,6 @@ async function hasSupervisor({ supervisorPid, controlSocket }: ClusterState): Pr
   if (supervisorPid === process.pid || (await isListening(controlSocket))) return true
   const line = commandLine(supervisorPid)
   return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder))
-}
-
-/**
- * For commands that change a cluster. After a start with `sudo`, the user can read its state, but cannot signal its
- * processes. After a crash, its data is still root's.
- */
-export function demandRightsFor(directory: ClusterDirectory): void {
-  const runtime = readState(directory)?.runtime
-  if (!isCriRuntime(runtime) || process.getuid?.() === 0) return
-  throw new Error(
-    `The cluster "${directory.name}" was started as root, with --runtime ${runtime}. Until it is stopped, only root ` +
-      `can change it, so use sudo. To stop it: ${withSudo(`npm run cluster -- down${nameFlag(directory.name)}`)}`,
-  )
-}
-
-/** sudo has a PATH of its own, which lacks a Node that is installed in the user's home folder. */
-export function withSudo(command: string): string {
-  return `sudo env "PATH=$PATH" ${command}`
 }
 
 export function noSuchComponent(component: string, known: readonly string[]): string {

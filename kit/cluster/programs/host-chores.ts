@@ -14,7 +14,7 @@ import { createEngineClient } from '../engine/engine-client.ts'
 import { switchToLegacyIptables } from '../engine/iptables-backend.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { runProgram } from '../images/host-program.ts'
-import { removeCluster } from '../network/remove-cluster.ts'
+import { asStuckNetwork, removeCluster } from '../network/remove-cluster.ts'
 import { checkPods } from '../readiness/pod-check.ts'
 
 /** It needs the parts of the kernel that the rule of a Service needs. No chain leads to it. */
@@ -55,6 +55,6 @@ async function chooseIptables(): Promise<void> {
 
 /** The engine removes the host container itself, when this program has ended. */
 async function cleanUp(dockerName: string, host: string, data: string): Promise<void> {
-  await removeCluster(docker, dockerName, host)
+  await removeCluster(docker, dockerName, host).catch(asStuckNetwork)
   await removeSecretsInFolder(data)
 }

@@ -57,9 +57,9 @@ describe('the diagnosis of a failed start', () => {
 })
 
 it('says what to do about the data of another user, as after a start as root', () => {
-  const error = new Error("EACCES: permission denied, access '/home/ada/kit/.cluster/default'")
+  const error = new Error("EACCES: permission denied, access '/home/ada/kit/.cluster/demo'")
   const [message, cause, remedy] = explained(error).split('\n')
   expect(message).toBe(error.message)
-  expect(cause).toMatch(/^This command has no permission for .*default: it belongs to another user/)
-  expect(remedy).toContain('sudo chown -R $USER .cluster')
+  expect(cause).toMatch(/^This command has no permission for .*demo: it belongs to another user/)
+  expect(remedy).toContain('sudo env "PATH=$PATH" npm run cluster -- down --name demo')
 })

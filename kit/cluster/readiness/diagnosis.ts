@@ -7,6 +7,7 @@
 import { describeError } from '#kit/contracts/log.ts'
 import type { Component, Program } from '../components/components.ts'
 import { nameFlag } from '../data/cluster-directory.ts'
+import { howToTakeBack } from '../processes/rights.ts'
 
 export interface Diagnosis {
   /** What happened, and where. */
@@ -62,7 +63,11 @@ function seeLog(component: string, clusterName: string): string {
   return `See its log: npm run cluster -- logs ${component}${nameFlag(clusterName)}`
 }
 
-type KnownCause = readonly [sign: RegExp, cause: (who: string, found: string) => string, remedy: string]
+type KnownCause = readonly [
+  sign: RegExp,
+  cause: (who: string, found: string) => string,
+  remedy: string | ((found: string) => string),
+]
 
 const KNOWN_CAUSES: readonly KnownCause[] = [
   [
@@ -94,7 +99,7 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
   [
     /(?:EACCES|EPERM)[^\n]*?'([^\n]+?)'(?= -> '|[^'\n]*$)/m,
     (who, path) => `${who} has no permission for ${path}: it belongs to another user, perhaps after a start with sudo.`,
-    'Stop that cluster if it still runs ("sudo npm run cluster -- down"), take ownership of the data ("sudo chown -R $USER .cluster"), then try again.',
+    howToTakeBack,
   ],
   [
     /EROFS/,
@@ -112,7 +117,9 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
 export function explainError(message: string, who: string): Diagnosis | undefined {
   for (const [sign, cause, remedy] of KNOWN_CAUSES) {
     const match = sign.exec(message)
-    if (match) return { cause: cause(who, match[1] ?? ''), remedy }
+    if (!match) continue
+    const found = match[1] ?? ''
+    return { cause: cause(who, found), remedy: typeof remedy === 'string' ? remedy : remedy(found) }
   }
   return undefined
 }

@@ -1,6 +1,7 @@
 /** What `--small` means: which components are the small ones, and what cannot work with them. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { lockHolders } from '#kit/system/folder-lock.ts'
 import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
 
@@ -58,6 +59,16 @@ export function startCommand(directory: ClusterDirectory, changes?: Pick<Cluster
 export function usualCluster(): string {
   const usual = clusterDirectory('default')
   const small = clusterDirectory(SMALL_CLUSTER)
-  const hasProcesses = (directory: ClusterDirectory) => existsSync(directory.stateFile)
+  const hasProcesses = ({ root, stateFile }: ClusterDirectory) => existsSync(stateFile) || isLocked(root)
   return !hasProcesses(usual) && hasProcesses(small) && hasSmallData(small) ? SMALL_CLUSTER : 'default'
+}
+
+/** A start that is still waiting has a lock, but no state file. */
+function isLocked(root: string): boolean {
+  try {
+    return lockHolders(root).length > 0
+  } catch {
+    // The folder is missing, or belongs to another user.
+    return false
+  }
 }

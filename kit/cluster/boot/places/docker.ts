@@ -13,6 +13,7 @@ import { rangesOfThisMachine } from '../../network/host-routes.ts'
 import type { ClusterLayout, LayoutOptions } from '../../network/layout.ts'
 import { hostContainerIpOf, nodeIpOf, podCidrOf } from '../../network/network.ts'
 import { claimClusterNetwork, formerFolder, refuseSecondCopy } from '../../network/ownership.ts'
+import { asStuckNetwork } from '../../network/remove-cluster.ts'
 import { describeLeftover, findLeftovers } from '../../operations/leftovers.ts'
 import { killLeftoverProcesses, removeNodes, removePodSecrets } from '../../operations/teardown.ts'
 import type { Boot } from '../boot-context.ts'
@@ -32,7 +33,7 @@ export function onThisMachine(boot: Boot): Place {
       // After a crash, the pods go on. But those of a renamed folder have the old paths, and a kubelet does not see
       // those of another runtime.
       const hadOtherRuntime = (lastStartOf(directory)?.runtime ?? 'docker') !== options.runtime
-      if (formerFolder(directory) || hadOtherRuntime) await steps.run(() => removeNodes(docker, directory))
+      if (formerFolder(directory) || hadOtherRuntime) await removeOldNodes(boot)
     },
     createNetwork() {
       steps.onStop(() => removePodSecrets(docker, directory, false))
@@ -59,7 +60,7 @@ export function inHostContainer(boot: Boot): Place {
     async prepare() {
       await steps.run(() => killLeftoverProcesses(directory))
       // The last host container may still be cleaning up, and would remove what this boot makes.
-      await steps.run(() => removeNodes(docker, directory))
+      await removeOldNodes(boot)
       await steps.run(() => claimData(boot))
       // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
       await ensureHostImage(docker, (detail) => report('runtime', detail, true))
@@ -76,6 +77,11 @@ export function inHostContainer(boot: Boot): Place {
       return startNodes(boot, layout, host)
     },
   }
+}
+
+/** If the engine keeps their network, this start uses it again. */
+async function removeOldNodes({ docker, directory, steps }: Boot): Promise<void> {
+  await steps.run(() => removeNodes(docker, directory)).catch(asStuckNetwork)
 }
 
 async function createBridge(boot: Boot, inContainer: boolean): Promise<ClusterLayout> {

@@ -1,0 +1,96 @@
+/**
+ * Only one process at a time works on the files of a cluster. Real processes; pods only pretend.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
+import { cpSync, existsSync, mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { isAlive } from '#kit/system/processes.ts'
+import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
+import { clusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
+import { holderOf, lockCluster } from '../processes/cluster-lock.ts'
+
+const FLAGS = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
+
+let folder: KitFolder
+beforeAll(() => {
+  folder = createKitFolder()
+  // No test here looks for the machine's engine.
+  vi.stubEnv('DOCKER_HOST', `unix://${join(folder.path, 'docker.sock')}`)
+})
+afterEach(() => type(0, 'down', '--delete-data'))
+afterAll(() => {
+  vi.unstubAllEnvs()
+  folder.remove()
+})
+
+const directory = () => clusterDirectory('default', folder.path)
+
+/** Returns the output of `npm run cluster`. */
+async function type(exitCode: number, ...args: string[]): Promise<string> {
+  const command = folder.run(['cluster', ...args])
+  expect(await command.exitCode, command.output()).toBe(exitCode)
+  return command.output()
+}
+
+/** A start that is suspended as soon as it has the lock. Like one that waits for tests, it has no components yet. */
+async function startAndSuspend() {
+  const suspend = `process.on('newListener', (event) => event === 'SIGTERM' && process.argv[1].includes('up.') &&
+    process.listenerCount('SIGTERM') === 0 && (console.log('suspended'), process.kill(process.pid, 'SIGSTOP')))`
+  const start = folder.run(['up', ...FLAGS], {
+    NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(suspend)}`,
+  })
+  await start.says(/suspended/)
+  return { start, pid: (await holderOf(directory()))!.pid }
+}
+
+describe.runIf(process.platform === 'linux')('a cluster', () => {
+  it('that is still starting refuses other commands, and "down" ends its start', async () => {
+    const { start, pid } = await startAndSuspend()
+    expect(await type(1, 'up', ...FLAGS)).toContain(`is starting already (process ${pid})`)
+    expect(await type(1, 'up', '--detach', ...FLAGS)).toContain('is starting already')
+    expect(await type(1, 'restore')).toContain('Stop it first')
+    expect(await type(1, 'status')).toContain('is starting')
+
+    const copy = join(folder.path, 'copy')
+    cpSync(directory().root, clusterDirectory('default', copy).root, { recursive: true })
+    expect(await holderOf(clusterDirectory('default', copy))).toBeUndefined()
+
+    const down = folder.run(['cluster', 'down'])
+    await down.says(/Stopping/)
+    process.kill(pid, 'SIGCONT')
+    expect(await down.exitCode).toBe(0)
+    expect(down.output()).toContain('is stopped')
+    expect(isAlive(pid)).toBe(false)
+    await start.exitCode
+  })
+
+  it('gets one supervisor from two starts at once, and its crash does not block the next', async () => {
+    const starts = [1, 2].map(() => folder.run(['up', '--detach', ...FLAGS]))
+    expect((await Promise.all(starts.map(({ exitCode }) => exitCode))).sort()).toEqual([0, 1])
+    const { supervisorPid } = readJsonFile<ClusterState>(directory().stateFile)!
+    const locks = () => readdirSync(directory().root).filter((name) => name.startsWith('.running'))
+    expect(locks()).toEqual([`.running-${supervisorPid}`])
+
+    process.kill(supervisorPid, 'SIGKILL')
+    await expect.poll(() => isAlive(supervisorPid)).toBe(false)
+    await type(0, 'up', '--detach', ...FLAGS)
+    await type(0, 'down')
+    expect(locks()).toEqual([])
+  })
+
+  it('is neither started nor deleted while another command changes it', async () => {
+    mkdirSync(directory().data, { recursive: true })
+    const lock = await lockCluster(directory(), 'command')
+    const deletion = folder.run(['cluster', 'down', '--delete-data'])
+    expect(await type(1, 'up', ...FLAGS)).toContain('Another command is changing the cluster')
+    expect(await type(1, 'restore')).toContain('Another command is changing the cluster')
+    expect(existsSync(directory().data)).toBe(true)
+    if ('release' in lock) lock.release()
+    expect(await deletion.exitCode).toBe(0)
+    expect(existsSync(directory().root)).toBe(false)
+  })
+})
