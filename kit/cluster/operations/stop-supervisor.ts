@@ -19,19 +19,19 @@ export async function stopSupervisor(directory: ClusterDirectory): Promise<{ was
   // A command that finds no cluster must not create a folder for it.
   if (!existsSync(directory.root)) return { wasRunning: false, release() {} }
   const deadlineMs = Date.now() + OTHER_COMMAND_MS
-  let wasRunning = false
+  let endedPid: number | undefined
   for (;;) {
     await demandRightsFor(directory)
     const holder = await holderOf(directory)
     if (holder?.role === 'supervisor') {
-      wasRunning = true
       await endSupervisor(directory, holder.pid)
+      endedPid = holder.pid
     } else if (holder && Date.now() > deadlineMs) {
       throw new Error(describeHolder(directory, holder))
     }
     // If it fails, this call has waited a moment.
-    const lock = await lockCluster(directory, 'command').catch(unlessDiskIsFull)
-    if ('release' in lock) return { wasRunning, release: lock.release }
+    const lock = await lockCluster(directory, 'command', endedPid).catch(unlessDiskIsFull)
+    if ('release' in lock) return { wasRunning: endedPid !== undefined, release: lock.release }
   }
 }
 

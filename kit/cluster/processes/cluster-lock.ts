@@ -50,7 +50,8 @@ export function holderOfLock({ root }: ClusterDirectory): Holder | undefined {
 /**
  * Creates the cluster's folder if it is missing. The lock is released when this process exits, at the latest.
  *
- * @param predecessorPid a process that holds the lock for this one, as a start with `--detach` does for its supervisor
+ * @param predecessorPid a process from which this one takes the cluster over: the start with `--detach` that has spawned
+ * it, or a supervisor that it has just ended
  */
 export async function lockCluster(
   directory: ClusterDirectory,
@@ -68,8 +69,9 @@ export async function lockCluster(
     if ('release' in lock) {
       const release = releaseOnExit(root, lock.release)
       const holder = await supervisorInState(directory)
-      if (holder) release()
-      return holder ? { holder } : { release }
+      if (!holder || holder.pid === predecessorPid) return { release }
+      release()
+      return { holder }
     }
     if (attempt === ATTEMPTS) return { holder: holderOfLock(directory) ?? { pid: lock.holderPid, role: 'command' } }
     // Two processes that try at the same moment may both fail.
