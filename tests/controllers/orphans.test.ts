@@ -46,7 +46,7 @@ describe.each([
     const [before] = owned()
     await cluster.client.patch(ownedResource, before!.metadata, MERGE, { metadata: change })
     await cluster.run(5_000)
-    return { before: before!, after: owned(), owner: cluster.get<Pod>(resource, 'web') }
+    return { before: before!, after: owned(), events: cluster.list(resources.events) }
   }
 
   it('adopts its orphan again', async () => {
@@ -56,9 +56,9 @@ describe.each([
   })
 
   it('notices what it has lost for good', async () => {
-    const { after, owner } = await afterChange({ ownerReferences: null, labels: null })
+    const { after, events } = await afterChange({ ownerReferences: null, labels: null })
     // The name of the lost object is taken, so a StatefulSet cannot simply create it again.
-    if (kind === 'StatefulSet') expect(owner?.status).toMatchObject({ replicas: 0 })
+    if (kind === 'StatefulSet') expect(events).toContainEqual(expect.objectContaining({ reason: 'FailedCreate' }))
     else expect(after.filter((object) => controllerOf(object)?.kind === kind)).toHaveLength(1)
   })
 })

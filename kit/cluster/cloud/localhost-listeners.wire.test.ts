@@ -11,7 +11,7 @@ import { FreePorts, obstacleTo } from '../network/ports.ts'
 import { LocalhostListeners, MAX_CONNECTIONS } from './localhost-listeners.ts'
 
 /** Clusters in one folder, whose load balancers answer with their address and port. */
-function createFolder() {
+function createFolder({ keepsConnections = false } = {}) {
   const base = mkdtempSync(join(tmpdir(), 'localhost-'))
   onTestFinished(() => rmSync(base, { recursive: true }))
   const logged: string[] = []
@@ -21,7 +21,11 @@ function createFolder() {
     writeJsonFile(directory.layoutFile, { apiServerPort, network: { subnet: '' }, etcdMembers: [], nodes: [] })
     const listeners = new LocalhostListeners(
       directory,
-      async (address, port) => new PassThrough().end(`${address}:${port}`),
+      async (address, port) => {
+        const balancer = new PassThrough()
+        balancer.write(`${address}:${port}`)
+        return keepsConnections ? balancer : balancer.end()
+      },
       (line) => logged.push(line),
     )
     onTestFinished(() => listeners.stop())
@@ -44,7 +48,7 @@ it("takes a Service's port from 8000 to 8999, and leads it to the load balancer"
 })
 
 it('says once in the log that a port has reached its limit of connections', async () => {
-  const { start, logged } = createFolder()
+  const { start, logged } = createFolder({ keepsConnections: true })
   const listeners = start('a')
   await listeners.update([route('shop', 80)])
   const port = listeners.portOf('shop')!
