@@ -2,7 +2,8 @@
  * Gives files that the kit has made under `sudo` to the user behind it, so that their next command works without it.
  * Plain JavaScript, because cli/start.mjs needs it.
  *
- * Guarantees: no link is followed. Only root's files change hands, and only in a folder that is the user's own.
+ * Only root's files change hands, and only in a folder that is the user's own. Links are not followed, unless that user
+ * swaps one in meanwhile, who has sudo anyway.
  */
 import { lchownSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -11,7 +11,7 @@ import type { Action } from '#kit/contracts/controllers.ts'
 
 export const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup'
 export const PROVIDER_ANNOTATION = 'brain-and-muscle/load-balancer'
-/** Where a browser finds the load balancer: "http://localhost:8080". Several URLs are separated by spaces. */
+/** Where a browser finds the load balancer: "http://localhost:8000". Several URLs are separated by spaces. */
 export const URL_ANNOTATION = 'brain-and-muscle/url'
 
 export function hasFinalizer({ metadata }: Stored<Service>): boolean {
