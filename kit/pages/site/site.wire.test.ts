@@ -106,6 +106,11 @@ describe('the site', () => {
       text
         // An experiment says it once, below its heading.
         .replace(/<h2 id="experiment-.*\s*<p class="needs-kit"[\s\S]*/, '')
+        // So does that of a core step, and then it folds all its commands.
+        .replace(
+          /<h2 id="see-it">.*\s*<p>This experiment needs a cluster on your.*\s*<details class="with-kit">[\s\S]*?(?=<h2 )/,
+          '',
+        )
         .split(/(?<=<\/(?:p|div|li)>)(?!\s*<p class="needs-kit")/)
         .filter((piece) => !piece.includes('needs-kit'))
         .map((piece) => piece.replace(/<[^>]*>/g, ''))
