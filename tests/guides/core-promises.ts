@@ -220,7 +220,10 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
     leaves: ['shop'],
   },
   '6.6': {
-    experiment: { shows: { 'kubectl exec': /^( +\d+ Socks .*\n){3,6}$/, 'npm run cluster': /applied \d+ lines/ } },
+    experiment: {
+      shows: { 'kubectl exec': /^( +\d+ Socks .*\n){4,6}$/, 'npm run cluster': /applied \d+ lines/ },
+      again: 'kubectl rollout status deployment shop && kubectl rollout restart deployment shop',
+    },
     mistake: {
       file: 'minimal-update.ts',
       edit: (code, obviousCode) => code.replace(/(?<=\n {2})return \[\n[\s\S]*?\n {2}\]/, () => obviousCode),

@@ -20,6 +20,8 @@ export interface Promised {
   readonly before?: Readonly<Record<string, string>>
   /** If the promise is that something does not happen, the last command must still show the same after this time. */
   readonly lastsMs?: number
+  /** If a look has to see something while it happens, this command makes it happen again before the look is repeated. */
+  readonly again?: string
 }
 
 const WATCHES = / --watch( |$)/
@@ -46,9 +48,14 @@ export function createSecondTerminal(root: string, cluster: string, environment:
     return output
   }
 
-  async function check(command: string, shows: RegExp, lastsMs = 0): Promise<void> {
+  async function check(command: string, shows: RegExp, lastsMs = 0, again?: string): Promise<void> {
     const look = async () => expect((await run(command)).output, command).toMatch(shows)
-    await eventually(look, LOOKS.test(command) ? ANSWER_WITHIN_MS : 0)
+    let looks = 0
+    async function nextLook(): Promise<void> {
+      if (looks++ > 0 && again) await succeed(again)
+      await look()
+    }
+    await eventually(nextLook, LOOKS.test(command) ? ANSWER_WITHIN_MS : 0)
     if (lastsMs === 0) return
     await sleep(lastsMs)
     await look()
@@ -70,7 +77,7 @@ export function createSecondTerminal(root: string, cluster: string, environment:
     }
   }
 
-  async function type(block: string, { shows, before = {}, lastsMs }: Promised = { shows: {} }): Promise<void> {
+  async function type(block: string, { shows, before = {}, lastsMs, again }: Promised = { shows: {} }): Promise<void> {
     const expected = Object.entries(shows).flatMap(([beginning, patterns]) =>
       [patterns].flat().map((pattern) => ({ beginning, pattern })),
     )
@@ -88,7 +95,7 @@ export function createSecondTerminal(root: string, cluster: string, environment:
       else if (command.endsWith(' &')) endBackground = watch(command.slice(0, -2), pattern!)
       else if (command === 'kill $!') await endBackground!()
       else if (WATCHES.test(command)) await watch(command, pattern!, lasts)()
-      else if (pattern) await check(command, pattern, lasts)
+      else if (pattern) await check(command, pattern, lasts, again)
       else if (WAITS.test(command)) await eventually(() => succeed(command), ANSWER_WITHIN_MS)
       else await despiteElections(() => succeed(command))
     }
