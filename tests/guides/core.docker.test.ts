@@ -179,13 +179,14 @@ function createBuilder(lab: Lab, runtime: Runtime) {
       if (promises.firstTask) await followFirstTask(id)
       if (!seeIt.start) await followPredict()
       await writeStep(id, seeIt.start)
-      if (runtime === 'fake' && seeIt.withoutDocker) await terminal.type(seeIt.withoutDocker, promises.withoutDocker)
+      const variant = runtime === 'fake' ? seeIt.withoutDocker : undefined
+      if (variant) await terminal.type(variant, promises.withoutDocker)
       else if (runtime === 'docker' && promises.mistake) await followWithMistake(id, promises.mistake)
       else await followExperiment(id)
       if (seeIt.start) await followPredict()
 
-      // Our code would give the same results.
-      await cluster.says(/has called your/)
+      // Our code would give the same results. The terminal names only calls in the last saved file, which a variant may not need.
+      if (!variant) await cluster.says(/has called your/)
       await eventually(async () => expect(await remainingApps()).toEqual(promises.leaves ?? []), ANSWER_WITHIN_MS)
     },
     async close(): Promise<void> {
