@@ -7,6 +7,7 @@ import {
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
+import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { adoptVolume, hasCluster, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
@@ -14,7 +15,8 @@ import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
 import { tearDown } from '#cluster/operations/teardown.ts'
 import { contentsOf, describeHolder, holderOf, lockCluster } from '#cluster/processes/cluster-lock.ts'
-import { demandRightsFor } from '#cluster/processes/rights.ts'
+import { asOwner, demandRightsFor } from '#cluster/processes/rights.ts'
+import { readState } from '#cluster/processes/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
@@ -24,7 +26,8 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   await demandRightsFor(directory)
   if ((await holderOf(directory))?.role === 'supervisor') console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
-  const start = `"${startCommand(directory)}"`
+  const command = startCommand(directory)
+  const start = `"${isCriRuntime(readState(directory)?.runtime) ? asOwner(command) : command}"`
   let deletion: string | undefined
   const hadCluster = hasCluster(directory)
   const { found, sameNameElsewhere, unreachedEngine, stuckNetwork, hasEngine } = await tearDown(directory, async () => {

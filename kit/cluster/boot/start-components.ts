@@ -113,7 +113,7 @@ async function startInThisProcess(
 }
 
 /** The options that other commands read from the state file. */
-function recordedOptions({ runtime, mine, watch, ownFiles, small, schedulerConfig }: Boot['options']) {
+function recordedOptions({ runtime, mine, watch, ownFiles, small, schedulerConfig, cloud }: Boot['options']) {
   return {
     runtime,
     ...(mine && { mine }),
@@ -121,5 +121,6 @@ function recordedOptions({ runtime, mine, watch, ownFiles, small, schedulerConfi
     ...(ownFiles && { ownFiles }),
     ...(small && { small }),
     ...(schedulerConfig && { schedulerConfig }),
+    ...(cloud && { cloud }),
   }
 }

@@ -33,6 +33,8 @@ export interface ClusterState {
   /** The labs whose components are the small ones. */
   readonly small?: readonly number[]
   readonly schedulerConfig?: string
+  /** Absent without `--cloud`, and in what earlier versions wrote. */
+  readonly cloud?: true
   readonly runtime: RuntimeName
   /** The name of the container in which the components run. Their process ids are then those in there. */
   readonly container?: string

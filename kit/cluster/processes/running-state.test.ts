@@ -129,4 +129,8 @@ it.runIf(process.platform === 'linux')('leaves a crashed cluster with containerd
   await expect(tearDown(directory)).rejects.toThrow('sudo env "PATH=$PATH" npm run cluster -- down')
   expect(startCommand(directory)).toBe('npm start -- --runtime containerd')
   expect(lastStartOf(directory)?.runtime).toBe('containerd')
+
+  // Version 1.4 also records the cloud.
+  writeJsonFile(directory.stateFile, { supervisorPid: 0, runtime: 'docker', cloud: true, components })
+  expect(startCommand(directory)).toBe('npm start -- --cloud')
 })

@@ -43,7 +43,7 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
  * `changes` name other code.
  */
 export function startCommand(directory: ClusterDirectory, changes?: Pick<ClusterState, 'mine' | 'watch'>): string {
-  const { mine, watch, small, runtime } = { ...readJsonFile<ClusterState>(directory.stateFile), ...changes }
+  const { mine, watch, small, runtime, cloud } = { ...readJsonFile<ClusterState>(directory.stateFile), ...changes }
   const isSmall = hasSmallData(directory)
   const flags: string[] = []
   if (isSmall) flags.push('--small')
@@ -52,6 +52,7 @@ export function startCommand(directory: ClusterDirectory, changes?: Pick<Cluster
   if (mine) flags.push(`--mine ${mine}`)
   if (watch) flags.push('--watch')
   if (runtime && runtime !== 'docker') flags.push(`--runtime ${runtime}`)
+  if (cloud) flags.push('--cloud')
   return flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
 }
 
