@@ -49,12 +49,16 @@ export function waysOn({ path, forBuilders }: Routes, id: string): Way[] {
   const builder = forBuilders.get(id)
   const toChapter = (label: string, to: Stop): Way => ({ label, title: to.question ?? to.title, to })
   const toStep = (label: string, to: Stop): Way => ({ label, title: to.title, to })
-  const inDepth = passed.map((to) => toChapter('In depth, if you like', to))
+  const inDepth = (label: string) => passed.map((to) => toChapter(label, to))
   if (builder && reader && builder.id !== reader.id) {
-    return [toStep(FOR_BUILDERS, builder), ...inDepth, toChapter(IN_THE_BOOK, reader)]
+    return [
+      toStep(FOR_BUILDERS, builder),
+      ...inDepth('In depth, for readers of the book'),
+      toChapter(IN_THE_BOOK, reader),
+    ]
   }
-  if (builder) return [...inDepth, toStep('Next', builder)]
-  return reader ? [...inDepth, toChapter('Next', reader)] : []
+  const next = builder ? toStep('Next', builder) : reader && toChapter('Next', reader)
+  return next ? [...inDepth('In depth, if you like'), next] : []
 }
 
 function stopsOf(root: string, lab: Lab): Stop[] {

@@ -10,12 +10,11 @@ import { parseMine } from '#loading/component-sources.ts'
 import { ownerOf } from '#loading/stand-ins.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { courseSteps, type Lab, namesOf, readCatalog } from '../../catalog.ts'
-import { readCode, readNotes } from '../../passes/note-file.ts'
-import { isCurrent } from '../../passes/pass-note.ts'
 import { parseFile } from '../../stubs/declarations.ts'
 import { readLabParts, tasksOf } from '../parts/parts.ts'
 import { readForTrial } from '../parts/solution-files.ts'
 import { type LabPart, writtenParts } from '../parts/written-parts.ts'
+import { knownVerdicts } from '../session/known-verdicts.ts'
 
 type RunningPart = LabPart & { readonly runs: boolean }
 
@@ -45,9 +44,8 @@ export function ownSteps(
     const finished = running.filter((step) => written.includes(step))
     const partly = running.filter((step) => !written.includes(step))
     const unused = written.filter((step) => !running.includes(step))
-    const texts = readCode(root, lab.name)
-    const notes = readNotes(root, lab.name).filter((note) => isCurrent(note, (path) => texts.get(path)))
-    const untested = finished.filter(({ id }) => !notes.some(({ step }) => step === id))
+    const passes = knownVerdicts(root, lab)
+    const untested = finished.filter((step) => !passes(step))
 
     const places: string[] = []
     if (finished.length > 0) places.push(`in ${namesOf(lab, finished)}`)
