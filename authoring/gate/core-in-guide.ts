@@ -51,6 +51,7 @@ function closingWords(lab: Lab, read: Read): string {
   const experiment = titleOf(read(experimentOf(lab)))
   return [
     '## The end of the core',
+    '*This section is for builders.*',
     ...[lab.core.built, lab.core.edit].flatMap((text) => (text ? wrap(text, LINE_WIDTH).join('\n') : [])),
     ...(experiment === ''
       ? []

@@ -26,10 +26,10 @@ const PORTS = `${SCHEDULER}/filters/ports.ts`
 const QUEUE = `${SCHEDULER}/queue.ts`
 const CLAIMS = 'labs/04-controllers/src/claims.ts'
 const CONTROLLERS = 'kube-controller-manager'
-const FORGETS_OWN_PODS = `const adopt = candidates.filter(
+const FORGETS_OWN_PODS = `const orphans = candidates.filter(
     (each) => !controllerOf(each) && matchesLabelSelector(selector, each.metadata.labels),
   )
-  return { claimed: adopt, adopt, release: [] }`
+  return { claimed: orphans, adopt: orphans, release: [] }`
 
 let root: string
 let cluster: WatchedCluster

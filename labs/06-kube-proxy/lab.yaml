@@ -42,7 +42,7 @@ steps:
   - id: "6.2"
     title: Cluster IPs and load balancing
     points: 20
-    hours: 3.5
+    hours: 4
     files: [cluster-ip.ts]
     size: { functions: 4, lines: 39 }
     order: [balancingRules, clusterIPRules, endpointRules, masqueradeRules]

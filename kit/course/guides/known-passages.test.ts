@@ -6,7 +6,7 @@ const PASSAGE = '\nWhy?\n\n<details><summary>Answer</summary>\n\nBecause.\n\n</d
 const folded = withKnownFolded(`Before.\n\n<!-- known: The filter -->\n${PASSAGE}<!-- /known -->\n\nNext.\n`)
 
 it('folds a passage once, however often it is filled in', () => {
-  expect(folded.match(/<details class="known"><summary>The filter /g)).toHaveLength(1)
+  expect(folded.match(/<details class="known"><summary>The filter</g)).toHaveLength(1)
   expect(withKnownFolded(folded)).toBe(folded)
 })
 
@@ -16,6 +16,6 @@ it('gives the book the passage without the fold', () => {
 
 it('makes the whole passage one answer in a terminal', () => {
   const page = withKnownAsAnswers(folded)
-  expect(withoutAnswers(page, 'guide')).toMatch(/^Before\.\s+\*▸ The filter .*`guide 1`\s+Next\.\n$/)
+  expect(withoutAnswers(page, 'guide')).toMatch(/^Before\.\s+\*▸ The filter.*`guide 1`\s+Next\.\n$/)
   expect(answersOf(page)).toEqual([expect.stringMatching(/Why\?.*Because\..*Afterwards\./s)])
 })
