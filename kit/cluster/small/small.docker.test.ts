@@ -5,10 +5,10 @@
  * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { eventually } from '#testing/eventually.ts'
@@ -128,11 +128,15 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
     const before = cluster.state()
     // As after a crash of the supervisor: the components run, and nothing but this file knows them.
     writeJsonFile(directory.stateFile, { ...before, supervisorPid: 1, controlSocket: undefined })
-    const start = cluster.npmScript('up', '--name', directory.name)
-    await expect(start).rejects.toThrow('Add --small')
-    const after = cluster.state()
-    writeJsonFile(directory.stateFile, before)
-    expect(after.components).toEqual(before.components)
+    const lock = join(directory.root, `.running-${before.supervisorPid}`)
+    const hiddenLock = join(directory.root, 'hidden-lock')
+    renameSync(lock, hiddenLock)
+    onTestFinished(() => {
+      renameSync(hiddenLock, lock)
+      writeJsonFile(directory.stateFile, before)
+    })
+    await expect(cluster.npmScript('up', '--name', directory.name)).rejects.toThrow('Add --small')
+    expect(cluster.state().components).toEqual(before.components)
   })
 
   it('removes the containers of what is deleted', async () => {
