@@ -158,6 +158,8 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     await cluster.says(/kube-scheduler has restarted/)
     writePart(CYCLE, 'pickNode', 'return nodes[0]')
     await cluster.says(/kube-scheduler has restarted.*\nYour pickNode runs once schedulePod is written/)
+    // Otherwise, this verdict would come in the middle of the next test.
+    await cluster.says(/Fault in pickNode/)
   })
 
   it('loads wrong code of lab 2 only on request, even if the rest of its step is not written', async () => {
@@ -167,7 +169,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     // The kubelet contains this file, too.
     const shared = before[1]![0]![0]
     writePart(STORE, 'encodeObject', 'return JSON.stringify(object.metadata)')
-    await cluster.says(/Step 2\.3 fails .*\n.*\n.*Fault in encodeObject.*\n.*not loaded.*npm run cluster -- load/)
+    await cluster.says(/Step 2\.3 fails .*\n.*\n.*Fault in encodeObject[\s\S]*not loaded.*npm run cluster -- load/)
     cluster.save(shared, `${readFileSync(join(root, shared))}\n// edited\n`)
     await cluster.says(/not loaded/)
 
