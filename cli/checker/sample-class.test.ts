@@ -29,7 +29,7 @@ it("gets the README's table and question, also without a sandbox", { timeout: 60
   const { stdout, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
 
   expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O'Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
-  expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('fitsResources')
+  expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('resources may be used up to the last millicore')
   expect(exitCode).toBe(0)
 })
 

@@ -97,7 +97,7 @@ describeWith(['chromium'], 'the book', () => {
     // Step 4.9 is an extension, and has an experiment of its own.
     const pages = [...files.keys()].filter((name) => /^read-\d/.test(name) && hasExperiment(name))
     expect(pages).toEqual([...lastOfLabs, 'read-4.9.html'])
-    expect(hasExperiment('lab-5.5.html')).toBe(true)
+    expect(files.get('lab-5-end.html')).toMatch(/href="lab-5\.5\.html#see-it".*href="read-5-experiment\.html"/)
   })
 
   it('shows our solution without the tags for the generator of stubs', () => {
