@@ -25,7 +25,7 @@ const GUIDE = readFileSync(
   join(repositoryRoot, 'labs/04-controllers/guide/03-replicaset-and-replicationcontroller.md'),
   'utf8',
 )
-const BLOCK = GUIDE.split('```').find((block) => block.includes('kubectl label $(kubectl get pod'))!
+const BLOCK = GUIDE.split('```').find((block) => block.includes('kubectl label $POD'))!
 const COMMANDS = BLOCK.split('\n').filter((line) => line.startsWith('kubectl'))
 
 let folder: string
