@@ -6,12 +6,11 @@
  * @module-tag browser
  */
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { BROWSERS } from '#testing/browsers.ts'
 import { sample } from '#testing/sampling.ts'
@@ -20,13 +19,12 @@ import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#tests/testing/built-site.ts'
 import { editorIn } from '#tests/testing/editor-in-browser.ts'
 
-/** The block of lab 4 in which a pod loses its label, and leaves its ReplicaSet. */
-const GUIDE = readFileSync(
-  join(repositoryRoot, 'labs/04-controllers/guide/03-replicaset-and-replicationcontroller.md'),
-  'utf8',
-)
-const BLOCK = GUIDE.split('```').find((block) => block.includes('kubectl label $POD'))!
-const COMMANDS = BLOCK.split('\n').filter((line) => line.startsWith('kubectl'))
+/** As in step 4.3, a pod loses its label, and leaves its ReplicaSet. */
+const COMMANDS = [
+  'kubectl create deployment web --image=web --replicas=3',
+  'kubectl label $(kubectl get pod -l app=web -o name | head -1) app-',
+  'kubectl get pods',
+]
 
 let folder: string
 beforeAll(async () => {
@@ -63,7 +61,7 @@ for (const [name, tools, openTab] of sampledBrowsers) {
       texts: await all('#time, #problem, .mark title', 'textContent'),
     })
 
-    it('runs the commands of a guide, and shares a link that replays to the same state', async () => {
+    it('runs typed commands, and shares a link that replays to the same state', async () => {
       await open()
       const [create, label, list] = COMMANDS
       for (const [command, answer] of [
