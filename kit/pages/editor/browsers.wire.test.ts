@@ -169,9 +169,10 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.writePart('decideVote', 'return mustWait(null!);')
     await expect.poll(() => editor.texts('.cm-lintRange-error')).toEqual(['mustWait'])
     await hover('.cm-lintRange-error')
-    await page.locator('.cm-diagnosticAction::-p-text(#etcd/given/raft/progress.ts)').click()
-    await expect.poll(editor.saved).toMatch(/import \{.*mustWait.*\} from '#etcd\/given\/raft\/progress.ts'/)
+    // A slow click, too, adds the import only once.
+    await page.locator('.cm-diagnosticAction::-p-text(#etcd/given/raft/progress.ts)').click({ delay: 250 })
     await expect.poll(() => editor.texts('.cm-lintRange-error')).toEqual([])
+    await expect.poll(editor.saved).toContain("import { freshProgress, mustWait } from '#etcd/given/raft/progress.ts'")
     await hover('.cm-activeLine ::-p-text(mustWait)')
     await editor.waitForText('.description', /mustWait\(/)
     await page.click('.description button')

@@ -9,7 +9,7 @@ import {
   type CompletionResult,
   insertCompletionText,
 } from '@codemirror/autocomplete'
-import { type Diagnostic, linter } from '@codemirror/lint'
+import { type Action, type Diagnostic, linter } from '@codemirror/lint'
 import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view'
 import type { SourcePlace } from '../../course-data/source-address.ts'
@@ -34,7 +34,7 @@ export function typedCode(path: string, ask: AskTypes, open: (place: SourcePlace
     return ((await ask('problems', path)) ?? []).map(({ fixes, ...problem }) => ({
       ...problem,
       severity: 'error',
-      actions: fixes.map(({ title, edits }) => ({ name: title, apply: () => applyEdits(view, doc, edits) })),
+      actions: fixes.map(({ title, edits }) => fixAction(title, () => applyEdits(view, doc, edits))),
     }))
   }
 
@@ -83,6 +83,18 @@ export function typedCode(path: string, ask: AskTypes, open: (place: SourcePlace
       },
     }),
   ]
+}
+
+/** CodeMirror applies an action when the mouse button goes down, and again if it comes up more than 100 ms later. */
+function fixAction(name: string, fix: () => void): Action {
+  let isApplied = false
+  return {
+    name,
+    apply() {
+      if (!isApplied) fix()
+      isApplied = true
+    },
+  }
 }
 
 /** @param doc the text for which the edits were computed. They still fit if only what follows them has changed. */
