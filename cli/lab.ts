@@ -69,8 +69,8 @@ export async function main(args: string[]): Promise<number> {
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.whole && !step.encore)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
-    else if (word) printShortPath(labs, outcomes, placesInChapters(root))
-    else printOverview(labs, outcomes, placesInChapters(root), readChapters().length > 0)
+    else if (word) await printShortPath(root, labs, outcomes, placesInChapters(root))
+    else await printOverview(root, labs, outcomes, placesInChapters(root), readChapters().length > 0)
     if (!json) {
       const begun = outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab.name)
       warnOfImports(labs.filter(({ name }) => begun.includes(name)))

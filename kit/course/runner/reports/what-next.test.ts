@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
-import { endOfCore, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
+import { endOfCore, endOfSmallComponent, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
 const labs = readCatalog()
@@ -31,6 +31,12 @@ describe.each(labs)('lab $number', (lab) => {
     expect(end()).toContain(`npm run guide ${core[0]!.id}, under "See it"`)
     expect(end()).toContain('npm start')
     expect(end(watching(lab.number))).not.toContain('npm start')
+  })
+
+  it('offers the small cluster only if it does not run', () => {
+    const step = lab.steps.find(({ whole, star }) => whole && !star)!
+    expect(endOfSmallComponent(lab, step, false, paint).join()).toContain(`npm start -- --small --mine ${lab.number}`)
+    expect(endOfSmallComponent(lab, step, true, paint).join()).not.toContain('npm start')
   })
 
   it('ends its core with what one has built, the command that runs it, and what comes next', () => {

@@ -90,11 +90,6 @@ export function endOfStep(
   watching: boolean,
 ): string[] {
   const passes = paint.good(`Step ${step.id} passes.`)
-  if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
-  if (step.whole) {
-    const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
-    return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(step.star ? [] : [start])]
-  }
   const [key, command, what] = nextStep
     ? ['n', `npm run lab ${nextStep.id}`, nextStep.title]
     : ['a', `npm run lab ${lab.number}`, 'the whole lab']
@@ -106,6 +101,14 @@ export function endOfStep(
     explanationOffer(step, paint),
     ...(cluster ? [] : [`${paint.link(startCommand(lab))} runs your code in a real cluster.`]),
   ]
+}
+
+export function endOfSmallComponent(lab: Lab, step: Step, hasSmallCluster: boolean, paint: Paint): string[] {
+  const passes = paint.good(`Step ${step.id} passes.`)
+  if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
+  const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
+  const offersStart = !step.star && !hasSmallCluster
+  return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(offersStart ? [start] : [])]
 }
 
 export function experimentOffer({ id }: Step, paint: Paint): string {

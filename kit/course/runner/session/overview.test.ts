@@ -4,6 +4,9 @@ import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { nextStep, printOverview } from './overview.ts'
+import { isClusterRunning } from './running-cluster.ts'
+
+vi.mock('./running-cluster.ts', () => ({ isClusterRunning: vi.fn(async () => false) }))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
@@ -42,7 +45,7 @@ describe('the next command in the overview', () => {
 })
 
 describe('the overview', () => {
-  function overviewWith(...passed: string[]): string {
+  async function overviewWith(...passed: string[]): Promise<string> {
     const labs = readCatalog()
     const outcomes = labs.flatMap((lab) =>
       lab.steps.map((step): StepOutcome => {
@@ -51,14 +54,14 @@ describe('the overview', () => {
       }),
     )
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    printOverview(labs, outcomes, new Map(), true)
+    await printOverview('.', labs, outcomes, new Map(), true)
     const text = write.mock.calls.map(([each]) => each).join('')
     write.mockRestore()
     return stripAnsi(text)
   }
 
-  it('fits on a screen for a newcomer, with the labs in our order, and the two ways in', () => {
-    const text = overviewWith()
+  it('fits on a screen for a newcomer, with the labs in our order, and the two ways in', async () => {
+    const text = await overviewWith()
     expect(text.split('\n').length).toBeLessThan(24)
     expect(text.match(/(?<=Lab )\d/g)?.join('')).toBe('345621')
     for (const way of WAYS_IN) expect(text).toContain(way)
@@ -66,18 +69,28 @@ describe('the overview', () => {
     expect(text).toMatch(/Small Deployment controller +npm run lab 4\.20 +0 of 15 points/)
   })
 
-  it('lists the steps only of what is begun', () => {
-    const text = overviewWith('3.1', '4.20')
+  it('lists the steps only of what is begun', async () => {
+    const text = await overviewWith('3.1', '4.20')
     expect(text).toContain('○ 3.2 ')
     expect(text).toContain('✔ 4.20 ')
     expect(text).not.toContain('○ 4.1 ')
     expect(text).toMatch(/Next +npm run lab 3\.3/)
   })
 
-  it('leads through the core, and lists the extensions after it', () => {
-    const begun = overviewWith('3.1', '3.2', '3.3')
+  it('leads through the core, and lists the extensions after it', async () => {
+    const begun = await overviewWith('3.1', '3.2', '3.3')
     expect(begun).toMatch(/Next +npm run lab 3\.7/)
     expect(begun).not.toContain('○ 3.4 ')
-    expect(overviewWith('3.1', '3.2', '3.3', '3.7')).toMatch(/○ 3\.4 .* about .*hour/)
+    expect(await overviewWith('3.1', '3.2', '3.3', '3.7')).toMatch(/○ 3\.4 .* about .*hour/)
+  })
+
+  it.each([
+    ['full', 'Every core is finished.', ({ whole }: Step) => !whole],
+    ['small', 'Every step passes.', ({ whole }: Step) => whole],
+  ])('offers the %s cluster at the end only if it does not run', async (kind, praise, isOnPath) => {
+    const passed = readCatalog().flatMap(({ steps }) => steps.filter(isOnPath).map(({ id }) => id))
+    expect(await overviewWith(...passed)).toContain(`${praise} npm start -- `)
+    vi.mocked(isClusterRunning).mockImplementationOnce(async (_, asked) => asked === kind)
+    expect(await overviewWith(...passed)).toContain(`${praise}\n`)
   })
 })

@@ -21,6 +21,7 @@ import type { LabSteps } from '../testing/lab-projects.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
 import { judgeSteps } from './judge-steps.ts'
 import { createResultCache } from './result-cache.ts'
+import { isClusterRunning } from './running-cluster.ts'
 import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. @param runsAllTests also the slow tests of steps whose quick ones fail */
@@ -82,13 +83,19 @@ interface Group {
 /** The room for a heading, in front of its command. */
 const HEADING_WIDTH = 32
 
+const ENDINGS = {
+  full: { praise: 'Every core is finished.', start: 'npm start -- --mine all' },
+  small: { praise: 'Every step passes.', start: 'npm start -- --small --mine all' },
+}
+
 /** @param hasLessons an edition may lack them */
-export function printOverview(
+export async function printOverview(
+  root: string,
   labs: readonly Lab[],
   outcomes: readonly StepOutcome[],
   places: LessonPlaces,
   hasLessons: boolean,
-): void {
+): Promise<void> {
   const paint = createPaint(wantsColours(process.stdout))
   const course = outcomes.filter(({ step }) => !step.whole)
   const whole = onShortPath(labs, outcomes)
@@ -112,20 +119,25 @@ export function printOverview(
       ...others.map((group) => groupLine(group, paint)),
       ...(others.length > 0 ? [''] : []),
       ...(isNewcomer ? newcomerLines(paint) : []),
-      ...(isOnlyOnShortPath ? nextOnShortPath(whole, places, paint) : []),
-      ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, 'Every core is finished.', '--mine all', paint)),
+      ...(isOnlyOnShortPath ? await nextOnShortPath(root, whole, places, paint) : []),
+      ...(isNewcomer || isOnlyOnShortPath ? [] : await nextLines(root, course, 'full', paint)),
       commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
     ],
     paint,
   )
 }
 
-export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
+export async function printShortPath(
+  root: string,
+  labs: readonly Lab[],
+  outcomes: readonly StepOutcome[],
+  places: LessonPlaces,
+): Promise<void> {
   const paint = createPaint(wantsColours(process.stdout))
   print(
     [
       ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
-      ...nextOnShortPath(onShortPath(labs, outcomes), places, paint),
+      ...(await nextOnShortPath(root, onShortPath(labs, outcomes), places, paint)),
     ],
     paint,
   )
@@ -187,9 +199,14 @@ function print(lines: readonly string[], paint: Paint): void {
   process.stdout.write(`\n${lines.join('\n')}\n  ${paint.quiet(legend.join(' '))}\n\n`)
 }
 
-function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces, paint: Paint): string[] {
+async function nextOnShortPath(
+  root: string,
+  outcomes: readonly StepOutcome[],
+  places: LessonPlaces,
+  paint: Paint,
+): Promise<string[]> {
   const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
-  if (!inLesson) return nextLines(outcomes, 'Every step passes.', '--small --mine all', paint)
+  if (!inLesson) return nextLines(root, outcomes, 'small', paint)
   return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
 }
 
@@ -201,11 +218,17 @@ function commandLine(label: string, command: string, text: string, paint: Paint)
   return `  ${label.padEnd(6)} ${padEnd(paint.link(command), 20)} ${text}`
 }
 
-/** @param flags of `npm start`, for the cluster of this path */
-function nextLines(outcomes: readonly StepOutcome[], praise: string, flags: string, paint: Paint): string[] {
+async function nextLines(
+  root: string,
+  outcomes: readonly StepOutcome[],
+  path: keyof typeof ENDINGS,
+  paint: Paint,
+): Promise<string[]> {
   const next = nextStep(outcomes)
   if (!next) {
-    return [`  ${paint.good(praise)} ${paint.link(`npm start -- ${flags}`)} starts your cluster.`]
+    const { praise, start } = ENDINGS[path]
+    const offer = (await isClusterRunning(root, path)) ? '' : ` ${paint.link(start)} starts your cluster.`
+    return [`  ${paint.good(praise)}${offer}`]
   }
   return [
     commandLine('Next', `npm run lab ${next.step.id}`, next.step.title, paint),

@@ -13,6 +13,12 @@ export async function findRunningCluster(root: string, lab: Lab): Promise<Runnin
   return running.find(({ watchedLabs }) => watchedLabs.includes(lab.number)) ?? running[0]
 }
 
+/** Whether a cluster runs that has the small components, or one that has the full ones. */
+export async function isClusterRunning(root: string, kind: 'small' | 'full'): Promise<boolean> {
+  const states = await Promise.all(clusterDirectories(root).map((each) => runningState(each).catch(() => undefined)))
+  return states.some((state) => state && kind === (state.small ? 'small' : 'full'))
+}
+
 /** Undefined if it does not run, belongs to another user, or has small components, which do not run a lab's steps. */
 export async function runningCluster(root: string, directory: ClusterDirectory): Promise<RunningCluster | undefined> {
   const state = await runningState(directory).catch(() => undefined)

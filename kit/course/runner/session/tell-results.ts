@@ -33,6 +33,7 @@ import {
   afterOtherFault,
   endOfCore,
   endOfLab,
+  endOfSmallComponent,
   endOfStep,
   explanationOffer,
   type RunningCluster,
@@ -43,6 +44,7 @@ import type { DiagnosticSearch } from './diagnostic-rows.ts'
 import { hasExperiment } from './experiment.ts'
 import { importWarningLines } from './import-warnings.ts'
 import { findNextLab, findNextStep } from './next-step.ts'
+import { isClusterRunning } from './running-cluster.ts'
 import type { Session } from './session.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -165,7 +167,10 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
     return
   }
   const onward = { nextStep, cluster, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
-  const end = isWholeLab ? endOfLab(lab, outcomes, cluster, paint) : endOfStep(lab, shown.step, onward, paint, watching)
+  let end: string[]
+  if (isWholeLab) end = endOfLab(lab, outcomes, cluster, paint)
+  else if (shown.step.whole) end = endOfSmallComponent(lab, shown.step, await isClusterRunning(root, 'small'), paint)
+  else end = endOfStep(lab, shown.step, onward, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
   if (demo.length > 0) return
