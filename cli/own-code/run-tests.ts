@@ -10,7 +10,7 @@ import { createScreen, type Screen } from './screen.ts'
 import type { TestJob, TestMessage, TestResult } from './test-process.ts'
 
 export interface TestRun extends TestJob {
-  /** If somebody waits for the result, the terminal names the steps that are tested, followed by this sentence. */
+  /** The terminal names the steps that are tested, followed by this sentence. */
   readonly whileWaiting?: string
   readonly screen?: Screen
   readonly signal?: AbortSignal
@@ -57,7 +57,7 @@ export async function runTests({
       else if (message.kind === 'mistake') onMistake?.()
       else if (message.kind === 'failure') showFailure(message.text)
       else if (message.kind === 'note') screen.say(message.text)
-      else if (whileWaiting) screen.say(paint.quiet(`${message.text} ${whileWaiting}`))
+      else screen.say(paint.quiet(whileWaiting ? `${message.text} ${whileWaiting}` : message.text))
     })
     child.on('close', () => {
       if (!isOver) showFailure(`The tests have ended without a result. To see why: npm run lab ${job.lab}`)
