@@ -9,7 +9,8 @@ import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
 import { type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
 import { hasMistake, isNotBegun, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
-import { readLabCode, runPartTrials } from '#course/runner/parts/part-trials.ts'
+import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
+import { readLabCode, runFirstTaskTrial, runPartTrials } from '#course/runner/parts/part-trials.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { dueSecondRound } from '#course/runner/parts/second-round.ts'
 import { rows } from '#course/runner/reports/failure-report.ts'
@@ -110,10 +111,11 @@ async function leadAfter(outcome: StepOutcome): Promise<string | undefined> {
 async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boolean): Promise<StepOutcome[]> {
   const outcomes: StepOutcome[] = []
   for (const judged of await judgeSteps(root, runner, group)) {
-    const outcome = await judgeWithStandIns(root, runner, judged)
+    const outcome = await judgeWithStandIns(root, runner, await runFirstTaskTrial(root, runner, judged))
     if (isWrong(outcome)) await send({ kind: 'mistake' })
     // The trials tell which parts of an unfinished step are right.
-    outcomes.push(outcome.status === 'begun' && !hasFailed(outcome) ? await examine(runner, outcome) : outcome)
+    const needsTrials = outcome.status === 'begun' && !hasFailed(outcome) && !isFirstTaskDone(outcome)
+    outcomes.push(needsTrials ? await examine(runner, outcome) : outcome)
   }
   keepVerdicts(outcomes)
   const successes = outcomes.filter((outcome) => !hasFailed(outcome))
