@@ -88,6 +88,7 @@ export function writeSampleClass(root: string, place: string, hasSandbox: boolea
         ]
       : []),
     `Then open ${SAMPLE_FOLDER}/results/class.html, which links to each student's report.`,
+    'It will also point out similar code, because all these submissions are made from our solution.',
   ].join('\n')
 }
 
