@@ -191,5 +191,7 @@ function usesSavedFile(step: Step): boolean {
 }
 
 function send(message: TestMessage): Promise<unknown> {
+  // A message may advise `npm run lab`, and the user may type that before this process has ended.
+  handOverCaches(root)
   return new Promise((resolve) => process.send!(message, undefined, undefined, resolve))
 }

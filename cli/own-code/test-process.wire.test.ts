@@ -12,12 +12,12 @@ import { expect, it, onTestFinished } from 'vitest'
 import { outsideOfTests } from '#authoring/gate/command-line.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
-import type { TestJob } from './test-process.ts'
+import type { TestJob, TestMessage } from './test-process.ts'
 
 const NOBODY = 65_534
 const FILE = 'labs/03-scheduler/src/filters/resources.ts'
 
-it.runIf(process.getuid?.() === 0)('gives the folder of its demos to the user behind sudo', async () => {
+it.runIf(process.getuid?.() === 0)('gives its demos to the user behind sudo before it reports a mistake', async () => {
   const root = createLearnersCopy()
   onTestFinished(() => rmSync(root, { recursive: true, force: true, maxRetries: 10 }))
   chownSync(root, NOBODY, NOBODY)
@@ -31,7 +31,11 @@ it.runIf(process.getuid?.() === 0)('gives the folder of its demos to the user be
     execArgv: ['--import', pathToFileURL(join(root, 'kit/loading/register.mjs')).href],
     env: { ...outsideOfTests(), SUDO_UID: String(NOBODY), SUDO_GID: String(NOBODY) },
   })
-  await once(child, 'exit')
+  const ownersAtFailures: number[] = []
+  child.on('message', ({ kind }: TestMessage) => {
+    if (kind === 'failure') ownersAtFailures.push(statSync(join(root, '.lab/demos')).uid)
+  })
+  await once(child, 'close')
 
-  expect(statSync(join(root, '.lab/demos')).uid).toBe(NOBODY)
+  expect(ownersAtFailures).toEqual([NOBODY])
 })
