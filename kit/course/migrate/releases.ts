@@ -1,5 +1,6 @@
 /** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
+  '1.4.0': 'df58f901',
   '1.3.0': '202c6e95',
   '1.2.0': '827ad346',
   '1.1.0': 'ab5af62c',
@@ -27,6 +28,7 @@ export type RecordedCommit = (typeof RECORDED_STUBS)[number]
 
 /** Releases that need no record of their own. */
 export const SAME_STUBS: Partial<Record<RecordedCommit, RecordedCommit>> = {
+  df58f901: 'ab5af62c',
   '202c6e95': 'ab5af62c',
   '827ad346': 'ab5af62c',
   e8ec336a: '2dae8ae9',
