@@ -3,15 +3,14 @@
  * outlive the kubelet and the proxy that use them.
  */
 import { badRequest } from '#apiserver/given/errors.ts'
-import type { Pod } from '#kit/api/objects.ts'
 import type { KubeletStream } from '#kit/contracts/apiserver.ts'
 import { type Container, criLabels } from '#kit/contracts/cri.ts'
-import { attemptForLogs } from '#kubelet/container-logs.ts'
 import { ContainerConfigError } from '#kubelet/given/containers/config-error.ts'
 import { endOfLog } from '#kubelet/given/containers/termination-message.ts'
 import { createFakeRuntime, type FakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import type { ImageBehaviour } from '#kubelet/given/fake-runtime/image-behaviour.ts'
 import type { Host } from '#kubelet/given/node/host.ts'
+import { findLogAttempt } from '#kubelet/given/server/log-attempt.ts'
 import { NodeUsage, resourceMetrics } from '#kubelet/given/server/resource-metrics.ts'
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'
 import { claimOf } from '#kubelet/given/volumes/persistent-volumes.ts'
@@ -143,18 +142,14 @@ export class Machine implements SimulatedNode {
     pods: ReadonlyMap<string, object>,
   ): Promise<string> {
     const [, , namespace = '', pod = '', container = ''] = path.split('/')
-    const { containerStatuses = [], initContainerStatuses = [] } =
-      (pods.get(`${namespace}/${pod}`) as Pod | undefined)?.status ?? {}
-    const waiting = [...containerStatuses, ...initContainerStatuses].find(({ name }) => name === container)?.state
-      ?.waiting
     const attempts = await Promise.all(
       (await this.containersOf(namespace, pod, container)).map(({ id }) => this.runtime.containerStatus(id)),
     )
-    const attempt = attemptForLogs(
-      { pod, container },
+    const attempt = findLogAttempt(
+      pods.get(`${namespace}/${pod}`) ?? { metadata: { name: pod } },
+      container,
       attempts.filter((each) => each !== undefined).reverse(),
       Boolean(query.previous),
-      waiting?.reason,
     )
     if (!attempt.ok) throw badRequest(attempt.message)
     const request = { follow: false, ...(query.tailLines && { tailLines: Number(query.tailLines[0]) }) }

@@ -94,15 +94,16 @@ export interface ContainerIdentity {
 
 /**
  * Whether a container may start now, or must wait (`CrashLoopBackOff`). The kubelet asks whenever it finds that the
- * container does not run: perhaps once during a delay, perhaps a hundred times. If you say yes, it starts the
- * container.
+ * container does not run: perhaps once during a delay, perhaps a hundred times. If you say yes, it tries to start the
+ * container, and asks again later if that fails.
  *
  * - The first start does not wait, and neither does the first restart. The second restart waits for `FIRST_BACKOFF_MS`.
  * - One `backoff` serves the whole node, but no container waits because another one has crashed. If a user corrects the
  *   image, the crashes of the old image cause no delay either.
  * - When a pod is gone, the kubelet calls `backoff.forget('<pod uid>/')`. Nothing of the pod may be left then.
  *
- * @param lastFinishedMs when the container last ended; undefined if it never ran
+ * @param lastFinishedMs when the container last ended; undefined if it never ran. After a kill for a failed probe, the
+ *   kubelet passes the end before that one, as upstream does.
  * @lab 5.4 Decide whether a container may start now
  */
 export function decideStart(

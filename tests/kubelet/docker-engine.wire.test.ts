@@ -146,3 +146,12 @@ it('with Podman, a volume with options is created before its container, and remo
   await engine.removeContainer(id)
   expect(volumes.size).toBe(0)
 })
+
+it('a taken name gives 409, even if the engine answers 500', async () => {
+  const message = 'creating container storage: the container name "main" is already in use by c1'
+  const engine = await startEngine((path, response) => {
+    if (path.startsWith('/containers/create')) response.writeHead(500).end(JSON.stringify({ message }))
+    else response.end(JSON.stringify({ Id: 'c1', Components: [{ Name: 'Podman Engine' }], Config: { Labels: {} } }))
+  })
+  await expect(engine.createContainer('main', {})).rejects.toMatchObject({ statusCode: 409, message })
+})

@@ -45,3 +45,9 @@ it('the pod may use as much as its containers together, and each container as mu
   )
   expect(await verdict({ a: '1Mi', b: undefined }, { a: 0, b: 2 })).toContain('total limit of containers 1Mi')
 })
+
+it("a sidecar's limit counts, as its files do", () => {
+  const { spec, ...rest } = limited({ proxy: '1Mi' })
+  const initContainers = [{ ...spec!.containers[0]!, restartPolicy: 'Always' }]
+  expect(hasStorageLimits({ ...rest, spec: { containers: [], initContainers } })).toBe(true)
+})

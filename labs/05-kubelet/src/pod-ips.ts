@@ -18,7 +18,8 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
  * (broadcast). In 10.244.1.0/29, pods get 10.244.1.2 to 10.244.1.6.
  *
  * @param cidr "10.244.1.0/24", or a range of any other size
- * @param last the address that was given out most recently, even if it is free again; undefined on a new node
+ * @param last the address that was given out most recently, even if it is free again; undefined on a new node, and
+ *   after a restart of the kubelet
  * @lab 5.3 Choose the pod's address
  */
 export function nextPodIp(cidr: string, last: string | undefined, taken: ReadonlySet<string>): string | undefined {

@@ -156,10 +156,10 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
       const create = () =>
         call(() => docker.createContainer({ ...options, name, Labels, HostConfig, Healthcheck: { Test: ['NONE'] } }))
       const container = await create().catch(async (error: unknown) => {
-        const isTaken = error instanceof DockerError && error.statusCode === 409
+        const isTaken = isNameTaken(error)
         if (isTaken && (await removeIfOld(docker, name))) return create()
         await removeNamedVolumes(docker, HostConfig.Mounts?.map(({ Source }) => Source) ?? [])
-        throw error
+        throw isTaken ? new DockerError(409, error.message) : error
       })
       return container.id
     },
@@ -275,6 +275,11 @@ async function removeIfOld(docker: Docker, name: string): Promise<boolean> {
   if (!found || !hasOldLabels(found.Config.Labels)) return false
   await tolerate([404, 409], () => docker.getContainer(found.Id).remove({ force: true, v: true }))
   return true
+}
+
+/** Keeps the promise that a taken name gives 409, although some versions of Podman answer 500. */
+function isNameTaken(error: unknown): error is DockerError {
+  return error instanceof DockerError && (error.statusCode === 409 || /name .*is already in use/.test(error.message))
 }
 
 /** In Docker, a container that joins the network of another one gets its hostname, too. Podman must be told so. */

@@ -8,6 +8,7 @@ import { formatQuantity, memoryBytes } from '#kit/api/quantity.ts'
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
 import { criLabels, type RuntimeService } from '#kit/contracts/cri.ts'
 import type { Log } from '#kit/contracts/log.ts'
+import { podAmounts } from '#kit/counting/pod-amounts.ts'
 import { type EvictionCandidate, evictionOrder, hasPressure, isBelowThreshold, type Signal } from '#kubelet/eviction.ts'
 import { isTerminalPhase } from '#kubelet/status/phase.ts'
 import type { NodePressure } from '../node/pressure-conditions.ts'
@@ -68,10 +69,8 @@ async function evictOne(options: EvictionOptions, name: SignalName, signal: Sign
   const used = name === 'memory.available' ? await memoryOf(options.runtime) : await diskOf(pods, options.rootDir)
   const candidates = pods.map((pod): EvictionCandidate => {
     const { uid } = pod.metadata
-    const requestedBytes = (pod.spec?.containers ?? []).reduce(
-      (total, { resources }) => total + memoryBytes(resources?.requests?.[resource] ?? 0),
-      0,
-    )
+    // Keeps the promise that a pod may use what it has requested: the requests of its sidecars count, as their usage does.
+    const requestedBytes = memoryBytes(podAmounts(pod.spec ?? { containers: [] }, 'requests')[resource] ?? 0)
     const priority = pod.spec?.priority ?? 0
     return { uid, priority, isCritical: isCritical(pod), requestedBytes, usedBytes: used.get(uid) ?? 0 }
   })

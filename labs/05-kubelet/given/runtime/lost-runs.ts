@@ -11,6 +11,7 @@
 import type { ContainerStatus as ApiContainerStatus, Pod, Stored } from '#kit/api/objects.ts'
 import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
 import { LOST } from '../status/lost-containers.ts'
+import { containersInStartOrder } from '../sync/pod-containers.ts'
 import { attemptsOf, type RuntimePodStatus } from './runtime-pod-status.ts'
 
 /** The id of a sandbox that the runtime does not have any more. */
@@ -31,10 +32,29 @@ export function withLostRuns(pod: Stored<Pod>, actual: RuntimePodStatus, nowMs: 
   const lost = [...finalRuns(pod), ...(pod.status?.ephemeralContainerStatuses ?? [])]
     .filter((reported) => isLost(reported, actual))
     .map((reported) => asExited(reported, sandboxId, nowMs))
-  const containers = [...lost, ...actual.containers.filter(({ id }) => !lost.some((run) => run.id === id))]
+  let containers = actual.containers.filter(({ id }) => !lost.some((run) => run.id === id))
+  for (const run of lost) containers = insertInOrder(run, containers, pod)
   // With Docker, containers can outlive their sandbox. Without any sandbox, the pod would look like a new one.
   const hasLostSandbox = actual.sandboxes.length === 0 && containers.length > 0
   return { sandboxes: hasLostSandbox ? [lostSandbox(pod)] : actual.sandboxes, containers }
+}
+
+/**
+ * Keeps the promise that the list begins with the newest container. The times in a pod's status have whole seconds, so
+ * within one second, the order of the spec decides.
+ */
+function insertInOrder(run: ContainerStatus, containers: readonly ContainerStatus[], pod: Pod): ContainerStatus[] {
+  const names = containersInStartOrder(pod).map(({ name }) => name)
+  const secondOf = ({ createdAtMs }: ContainerStatus) => Math.floor(createdAtMs / 1000)
+  const isOlder = (other: ContainerStatus) => {
+    if (other.metadata.name === run.metadata.name) return true
+    if (secondOf(other) !== secondOf(run)) return secondOf(other) < secondOf(run)
+    return names.indexOf(other.metadata.name) < names.indexOf(run.metadata.name)
+  }
+  const index = containers.findIndex(isOlder)
+  if (index === -1) return [...containers, run]
+  const createdAtMs = Math.max(run.createdAtMs, containers[index]!.createdAtMs)
+  return containers.toSpliced(index, 0, { ...run, createdAtMs })
 }
 
 /** For a pod that has started a container. */
@@ -58,6 +78,7 @@ function asExited(reported: ApiContainerStatus, podSandboxId: string, nowMs: num
   const { name, containerID = '', restartCount, image, imageID, state } = reported
   const { exitCode, reason = '', message = '' } = state?.terminated ?? LOST
   const startedAtMs = parseTime((state?.terminated ?? state?.running)?.startedAt) ?? nowMs
+  const finishedAtMs = parseTime(state?.terminated?.finishedAt) ?? nowMs
   return {
     id: withoutRuntimeName(containerID),
     podSandboxId,
@@ -65,9 +86,10 @@ function asExited(reported: ApiContainerStatus, podSandboxId: string, nowMs: num
     state: 'CONTAINER_EXITED',
     image,
     imageRef: withoutRuntimeName(imageID),
-    createdAtMs: startedAtMs,
+    // A container that could not be started has the start time 0.
+    createdAtMs: startedAtMs || finishedAtMs,
     startedAtMs,
-    finishedAtMs: parseTime(state?.terminated?.finishedAt) ?? nowMs,
+    finishedAtMs,
     exitCode,
     reason,
     message,

@@ -20,8 +20,9 @@ import { describeError, type Log } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { refuseUpgrade } from '#kit/streams/accept-upgrade.ts'
 import { writeTo } from '#kit/streams/remote-command.ts'
-import { attemptForLogs, cutToLimit, formatLogEntry, parseLogOptions } from '#kubelet/container-logs.ts'
+import { cutToLimit, formatLogEntry, parseLogOptions } from '#kubelet/container-logs.ts'
 import { attemptsOf, readPodStatus } from '../runtime/runtime-pod-status.ts'
+import { findLogAttempt } from './log-attempt.ts'
 import { NodeUsage, resourceMetrics, statsSummary } from './resource-metrics.ts'
 import { serveStreams } from './stream-server.ts'
 
@@ -143,10 +144,7 @@ async function serveLogs(
   const { follow, previous, timestamps, tailLines, sinceMs, limitBytes } = parsed.value
 
   const attempts = attemptsOf(await readPodStatus(runtime, pod.metadata.uid), containerName)
-  const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = pod.status ?? {}
-  const statuses = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses]
-  const waiting = statuses.find(({ name }) => name === containerName)?.state?.waiting?.reason
-  const attempt = attemptForLogs({ pod: podName, container: containerName }, attempts, previous, waiting)
+  const attempt = findLogAttempt(pod, containerName, attempts, previous)
   if (!attempt.ok) return answer(response, 400, attempt.message)
 
   const stop = new AbortController()

@@ -2,8 +2,9 @@
  * Admission for the small kubelet, which step 5.15 does not ask for. A pod is judged when the kubelet wants its first
  * sandbox. If the pod is not admitted, that call fails, as any call of the runtime may.
  */
-import type { Pod, Stored } from '#kit/api/objects.ts'
+import type { Pod, PodStatus, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { hasReason } from '#kit/api/status-error.ts'
 import { createEventRecorder } from '#kit/client/event-recorder.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { onlyNamed } from '#kit/counting/amounts.ts'
@@ -12,14 +13,27 @@ import { eventSubject } from '../sync/pod-containers.ts'
 import type { PodEnd } from '../sync/pod-end.ts'
 import type { Machine, Runtime } from './machine.ts'
 
+const MAX_WRITES = 3
+
 export function admittingRuntime(context: Context, { name: nodeName, allocatable, runtime }: Machine): Runtime {
   const admission = new PodAdmission({ ...context, nodeName, allocatable, simplify })
   const events = createEventRecorder({ ...context, component: 'kubelet', host: nodeName })
 
   async function fail(pod: Stored<Pod>, { reason, message, event }: PodEnd): Promise<void> {
-    const status = { ...pod.status, phase: 'Failed', reason, message }
-    await context.client.update(resources.pods, { ...pod, status }, 'status')
+    await writeStatus(pod, { phase: 'Failed', reason, message })
     events.record(eventSubject(pod), event.type, reason, event.message)
+  }
+
+  /** Step 5.15 lets your kubelet report a pod while it starts that pod, so its copy may be outdated. */
+  async function writeStatus(pod: Stored<Pod>, changes: PodStatus, triesLeft = MAX_WRITES): Promise<void> {
+    try {
+      await context.client.update(resources.pods, { ...pod, status: { ...pod.status, ...changes } }, 'status')
+    } catch (error) {
+      if (!hasReason(error, 'Conflict') || triesLeft === 1) throw error
+      const current = await context.client.get<Pod>(resources.pods, pod.metadata)
+      if (current.metadata.uid !== pod.metadata.uid) throw error
+      await writeStatus(current, changes, triesLeft - 1)
+    }
   }
 
   return {

@@ -13,11 +13,11 @@ import { settleStatuses } from '#kubelet/status/settle.ts'
 import { ephemeralContainerStatuses } from '../containers/ephemeral-containers.ts'
 import { type AllAddresses, onlyThisAddress } from '../node/dual-stack.ts'
 import { latestContainer } from '../runtime/runtime-pod-status.ts'
-import { longRunningContainers } from '../sync/pod-containers.ts'
+import { isSidecar, longRunningContainers, passedInitContainers } from '../sync/pod-containers.ts'
 import type { PodEnd } from '../sync/pod-end.ts'
 import { actualResources, resizeStatus } from '../sync/resize-containers.ts'
 import type { ResizeVerdict } from '../sync/resize-verdict.ts'
-import { withLastKnown, withLostContainer } from './lost-containers.ts'
+import { withLastKnown, withLostContainer, withPastSuccess } from './lost-containers.ts'
 import { phaseWithSidecars, statusesForConditions, withSidecarStatuses } from './sidecar-statuses.ts'
 import { formatTime } from './times.ts'
 
@@ -41,6 +41,10 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     return { phase: 'Failed', reason: end.reason, message: end.message, conditions, startTime, qosClass: qos }
   }
   const statuses = withSidecarStatuses(containerStatuses(input), input)
+  const succeeded = passedInitContainers(pod, runtime).filter((container) => !isSidecar(container))
+  statuses.initContainers = statuses.initContainers.map((status) =>
+    succeeded.some(({ name }) => name === status.name) ? withPastSuccess(status, pod) : status,
+  )
   if (isTerminal) {
     statuses.containers = settleStatuses(statuses.containers.map((status) => withLastKnown(status, pod)))
     statuses.initContainers = settleStatuses(statuses.initContainers.map((status) => withLastKnown(status, pod)))

@@ -1,11 +1,25 @@
 /** A pod's containers by name and kind, and how an Event names them. */
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { EventSubject } from '#kit/client/event-recorder.ts'
+import type { RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { mirroredUid, NOT_IN_API } from '../static-pods/marks.ts'
 
 export function findContainer(pod: Pod, name: string): Container | undefined {
   const { initContainers = [], containers = [], ephemeralContainers = [] } = pod.spec ?? {}
   return [...initContainers, ...containers, ...(ephemeralContainers as Container[])].find((one) => one.name === name)
+}
+
+/** The init containers, and then the app containers. */
+export function containersInStartOrder({ spec }: Pod): Container[] {
+  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+}
+
+/** The init containers whose turn is over, because the newest sandbox has an attempt of a later container. */
+export function passedInitContainers(pod: Pod, { sandboxes, containers }: RuntimePodStatus): Container[] {
+  const here = containers.filter(({ podSandboxId }) => podSandboxId === sandboxes[0]?.id)
+  const names = new Set(here.map(({ metadata }) => metadata.name))
+  const reached = containersInStartOrder(pod).findLastIndex(({ name }) => names.has(name))
+  return (pod.spec?.initContainers ?? []).slice(0, Math.max(reached, 0))
 }
 
 /** Whether an init container keeps running beside the app containers. App containers have no such field. */

@@ -12,6 +12,7 @@ import { addQuantities, compareQuantities, formatQuantity, parseQuantity, type Q
 import { criLabels, type RuntimeService } from '#kit/contracts/cri.ts'
 import { hasLimitedDirs, oversizedDir, usedBytes } from '../volumes/empty-dir.ts'
 import { podDir, volumeDir } from '../volumes/volumes.ts'
+import { longRunningContainers } from './pod-containers.ts'
 import type { PodMemory, SyncParts } from './sync-parts.ts'
 
 export interface PodEnd {
@@ -127,8 +128,8 @@ export async function exceededStorage(
   )
 }
 
-function containerLimits({ spec }: Pod): { name: string; limit: Quantity }[] {
-  return (spec?.containers ?? []).flatMap(({ name, resources }) => {
+function containerLimits(pod: Pod): { name: string; limit: Quantity }[] {
+  return longRunningContainers(pod).flatMap(({ name, resources }) => {
     const limit = resources?.limits?.['ephemeral-storage']
     return limit === undefined ? [] : [{ name, limit: parseQuantity(limit) }]
   })

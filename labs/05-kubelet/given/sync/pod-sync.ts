@@ -19,7 +19,7 @@ import { LOST_SANDBOX, withLostRuns } from '../runtime/lost-runs.ts'
 import { attemptsOf, nothingRunning, type RuntimePodStatus, readPodStatus } from '../runtime/runtime-pod-status.ts'
 import { generatePodStatus } from '../status/pod-status.ts'
 import { hasGone } from '../status/status-writer.ts'
-import { eventSubject } from './pod-containers.ts'
+import { containersInStartOrder, eventSubject } from './pod-containers.ts'
 import { endOf, type PodEnd, rejectionOf } from './pod-end.ts'
 import { applyResizes, dueResizes, withRestartsToResize } from './resize-containers.ts'
 import { computeActions } from './sidecar-actions.ts'
@@ -240,7 +240,6 @@ function followProbes({ prober, hostIp, log }: SyncParts, pod: Stored<Pod>, stat
 
 /** Keeps the two newest attempts of each container: the older one is for `kubectl logs --previous`. */
 async function removeOldAttempts({ runtime }: SyncParts, pod: Pod, status: RuntimePodStatus): Promise<void> {
-  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]
-  const old = containers.flatMap(({ name }) => attemptsOf(status, name).slice(2))
+  const old = containersInStartOrder(pod).flatMap(({ name }) => attemptsOf(status, name).slice(2))
   await Promise.all(old.map(({ id }) => runtime.removeContainer(id)))
 }

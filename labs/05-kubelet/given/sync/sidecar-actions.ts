@@ -5,12 +5,13 @@
  */
 import type { Container, Pod } from '#kit/api/objects.ts'
 import type { ContainerStatus } from '#kit/contracts/cri.ts'
-import { type ContainerToKill, computePodActions, type FailedProbes, type PodActions } from '#kubelet/pod-actions.ts'
+import type { ContainerToKill, FailedProbes, PodActions } from '#kubelet/pod-actions.ts'
 import { definitionChanged } from '#kubelet/restart-policy.ts'
 import { asInitContainer, sidecarsToRestart } from '#kubelet/sidecars.ts'
 import type { ProbeVerdict } from '#kubelet/status/container-statuses.ts'
 import { latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
-import { sidecarsOf } from './pod-containers.ts'
+import { basicActions, withoutEphemeralContainers, withoutUnknownStates } from './basic-actions.ts'
+import { passedInitContainers, sidecarsOf } from './pod-containers.ts'
 
 export interface ProbeResults {
   readonly failed: FailedProbes
@@ -18,15 +19,12 @@ export interface ProbeResults {
   readonly verdicts: Readonly<Record<string, ProbeVerdict>>
 }
 
-export function computeActions(pod: Pod, status: RuntimePodStatus, probes: ProbeResults): PodActions {
+export function computeActions(pod: Pod, actual: RuntimePodStatus, probes: ProbeResults): PodActions {
+  const status = withoutUnknownStates(withoutEphemeralContainers(pod, actual))
   const sidecars = sidecarsOf(pod)
-  if (sidecars.length === 0) return computePodActions(pod, status, probes.failed)
+  if (sidecars.length === 0) return basicActions(pod, status, probes.failed)
 
-  const containers = status.containers.map((one) => {
-    const sidecar = sidecars.find(({ name }) => name === one.metadata.name)
-    return sidecar ? asInitContainer(one, hasStarted(sidecar, one, probes)) : one
-  })
-  const actions = computePodActions(pod, { ...status, containers }, probes.failed)
+  const actions = basicActions(pod, withSidecarsAsInitContainers(pod, status, probes), probes.failed)
   if (actions.killPod || actions.createSandbox) return actions
 
   const faulty = sidecars.flatMap((sidecar) => faultOf(sidecar, latestContainer(status, sidecar.name), probes.failed))
@@ -36,6 +34,24 @@ export function computeActions(pod: Pod, status: RuntimePodStatus, probes: Probe
     containersToKill: [...faulty, ...actions.containersToKill],
     containersToStart: [...new Set(toStart)],
   }
+}
+
+/**
+ * Keeps the promise that an init container never runs again once a later container is there. A sidecar does, so from
+ * then on, it is left out, as if it had succeeded and been removed.
+ */
+function withSidecarsAsInitContainers(pod: Pod, status: RuntimePodStatus, probes: ProbeResults): RuntimePodStatus {
+  const sidecars = sidecarsOf(pod)
+  const passed = passedInitContainers(pod, status)
+  const containers = status.containers.flatMap((one) => {
+    const sidecar = sidecars.find(({ name }) => name === one.metadata.name)
+    if (!sidecar) return one
+    if (passed.includes(sidecar)) return []
+    const shown = asInitContainer(one, hasStarted(sidecar, one, probes))
+    // Step 5.10 may keep the exit code, but step 5.2 may rely on it being 0 in an attempt that has not exited.
+    return shown.state === 'CONTAINER_EXITED' ? shown : { ...shown, exitCode: 0 }
+  })
+  return { ...status, containers }
 }
 
 /** Without a startup probe, a container has started as soon as it runs. */

@@ -3,7 +3,7 @@
  *
  * Source: kubernetes `pkg/kubelet/kuberuntime/kuberuntime_container.go` (killContainer).
  */
-import type { Pod, Probe, Stored } from '#kit/api/objects.ts'
+import type { Container, Pod, Probe, Stored } from '#kit/api/objects.ts'
 import { stopOrder } from '#kubelet/sidecars.ts'
 import { graceAfterHook, gracePeriodSeconds, planTermination } from '#kubelet/termination.ts'
 import { runPreStop } from '../containers/lifecycle-hooks.ts'
@@ -15,7 +15,7 @@ import type { SyncParts } from './sync-parts.ts'
 export async function stopEverything(parts: SyncParts, pod: Stored<Pod>, status: RuntimePodStatus): Promise<void> {
   const plan = planTermination(pod, status)
   const names = plan.containers.map(({ name }) => name)
-  const order = sidecarsOf(pod).length > 0 ? stopOrder(pod, names) : [names]
+  const order = sidecarsOf(pod).length > 0 ? stopOrder(withEphemeralAsApps(pod), names) : [names]
   let turn: Promise<void> | undefined
   const stopping = order.map((group) => {
     const before = turn
@@ -28,6 +28,12 @@ export async function stopEverything(parts: SyncParts, pod: Stored<Pod>, status:
   })
   await Promise.all(stopping)
   await Promise.all(plan.sandboxes.map((id) => parts.runtime.stopPodSandbox(id)))
+}
+
+/** Keeps the promise that `stopOrder` finds each running container among the init containers or the app containers. */
+function withEphemeralAsApps(pod: Pod): Pod {
+  const { containers = [], ephemeralContainers = [] } = pod.spec ?? {}
+  return { ...pod, spec: { ...pod.spec, containers: [...containers, ...(ephemeralContainers as Container[])] } }
 }
 
 /** Stops one container, or stops it to replace it, while the pod keeps running. */
