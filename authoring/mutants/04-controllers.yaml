@@ -750,9 +750,9 @@
   mistake: Counts the missing new pods from the status, which does not know them yet, so too many old pods are stopped.
   file: deployment/rolling-update.ts
   find: |-
-    replicasOf(newReplicaSet) - (newReplicaSet.status?.availableReplicas ?? 0)
+    replicasOf(newReplicaSet) - newAvailable
   replace: |-
-    (newReplicaSet.status?.replicas ?? 0) - (newReplicaSet.status?.availableReplicas ?? 0)
+    (newReplicaSet.status?.replicas ?? 0) - newAvailable
 - step: "4.5"
   name: deletes-a-replicaset-that-wants-pods
   mistake: Deletes an old ReplicaSet that wants pods but has none yet.
@@ -1936,8 +1936,8 @@
   name: counts-on-ready-pods
   mistake: Counts on a new pod as soon as it is ready, and so ignores minReadySeconds.
   file: deployment/rolling-update.ts
-  find: "newReplicaSet.status?.availableReplicas"
-  replace: "newReplicaSet.status?.readyReplicas"
+  find: "newReplicaSet?.status?.availableReplicas"
+  replace: "newReplicaSet?.status?.readyReplicas"
 - step: "4.5"
   name: spares-ready-old-pods
   mistake: Stops an available pod in place of one that is only ready.
@@ -2135,6 +2135,12 @@
   file: endpoints/pack.ts
   find: "isDeepStrictEqual(slice.endpoints ?? [], endpoints)"
   replace: "JSON.stringify(slice.endpoints ?? []) === JSON.stringify(endpoints)"
+- step: "4.7"
+  name: overlooks-hints
+  mistake: Does not compare the hints of endpoints, so a new trafficDistribution never reaches the slices.
+  file: endpoints/pack.ts
+  find: "isDeepStrictEqual(slice.endpoints ?? [], endpoints)"
+  replace: "isDeepStrictEqual((slice.endpoints ?? []).map(({ hints, ...rest }) => rest), endpoints.map(({ hints, ...rest }) => rest))"
 - step: "4.7"
   name: cuts-the-list-again
   demo: true

@@ -251,7 +251,7 @@ steps:
     hours: 4.5
     showsHarm: true
     files: [deployment/fenceposts.ts, deployment/rolling-update.ts, deployment/proportions.ts, deployment/history.ts, deployment/status.ts]
-    size: { functions: 4, lines: 51 }
+    size: { functions: 4, lines: 52 }
     tests: [tests/step-5-rolling-update.test.ts, tests/scenarios-step-5-deployment.test.ts]
     hints:
       resolveFenceposts:
@@ -276,8 +276,8 @@ steps:
           overlooked?
         plan: >-
           The budget is what all specs ask for, less `replicas - maxUnavailable`, less the new replicas that are not
-          available. Spend it in two rounds, each from the oldest ReplicaSet: first on the pods that are not available,
-          and then on the others.
+          available (0 or more). Spend it in two rounds, each from the oldest ReplicaSet: first on the pods that are not
+          available, and then on the others.
         recipe: >-
           Calculate the budget, and go through the old ReplicaSets twice, the oldest first. In the first round, fewer =
           min(size - available, budget). In the second round, fewer = min(size, budget). It is never below 0, and is

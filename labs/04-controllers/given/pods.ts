@@ -1,5 +1,5 @@
 /** Questions about one pod that several controllers ask. Given. Source: kubernetes `pkg/api/v1/pod/util.go`. */
-import type { Pod, PodCondition } from '#kit/api/objects.ts'
+import type { Container, Pod, PodCondition } from '#kit/api/objects.ts'
 
 /** Whether the pod counts as a replica: it is neither finished nor being deleted. */
 export function isActive(pod: Pod): boolean {
@@ -32,6 +32,12 @@ export function isAvailable(pod: Pod, minReadySeconds: number, nowMs: number): b
   const sinceMs = readySinceMs(pod)
   if (sinceMs === undefined) return false
   return minReadySeconds === 0 || sinceMs + minReadySeconds * 1000 <= nowMs
+}
+
+/** The containers that keep running: the ordinary ones, and the sidecars. */
+export function lastingContainers({ spec }: Pod): Container[] {
+  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? []
+  return [...(spec?.containers ?? []), ...sidecars]
 }
 
 /** A limit is a number of pods, or a percentage of all, rounded up: 2 or "25%". */

@@ -322,6 +322,32 @@ describe('packSlices', () => {
   )
 
   labTest(
+    'writes a change of any field',
+    {
+      scenario: 'One slice has one endpoint. Now this endpoint or its ports have changed, but not its address.',
+      rule: 'Afterwards, the slice has the ports of the group, and the endpoint has the content that the group gives it.',
+      source: 'kubernetes endpointslice/utils.go: endpointsEqualBeyondHash',
+    },
+    () => {
+      const before = [slice('one', range(0, 1))]
+      const expectWritten = (group: PortGroup) =>
+        expect(carriedOut(packSlices([group], before), before)).toMatchObject([group])
+      for (const change of [{ zone: 'a' }, { hints: { forZones: [{ name: 'a' }] } }, { hostname: 'db-0' }]) {
+        noteInput({ 'new in the endpoint': change })
+        expectWritten({ ports, endpoints: [{ ...endpoint('0'), ...change }] })
+      }
+      for (const changed of [
+        [{ ...ports[0], name: 'web' }],
+        [{ ...ports[0], appProtocol: 'http' }],
+        [...ports, { name: 'admin', protocol: 'TCP', port: 9000 }],
+      ]) {
+        noteInput({ 'the ports of the group': changed })
+        expectWritten({ ports: changed, endpoints: range(0, 1) })
+      }
+    },
+  )
+
+  labTest(
     'leaves no endpoint in two slices',
     {
       scenario: 'The controller was killed between two writes. Now the endpoints 3 and 4 are in two slices.',

@@ -1,8 +1,8 @@
 /** Computes the replica count for one metric of an autoscaler. Given. Source: kubernetes `pkg/controller/podautoscaler/replica_calculator.go`. */
 import { type PodUsage, proposedReplicas } from '#controllers/workloads/autoscaler.ts'
-import type { Container, MetricSpec, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
+import type { MetricSpec, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
-import { isReady, podCondition } from '../pods.ts'
+import { isReady, lastingContainers, podCondition } from '../pods.ts'
 
 /** Upstream: `--horizontal-pod-autoscaler-cpu-initialization-period`. */
 const INITIALIZATION_MS = 300_000
@@ -92,7 +92,9 @@ function wantsNoChange(pods: readonly PodUsage[], targetPercent: number): boolea
 function placeWithoutRequest(pods: readonly Stored<Pod>[], resource: string): string | undefined {
   for (const pod of pods) {
     const requestsNothing = requestOf(pod, resource) === 0
-    const container = containersOf(pod).find(({ resources }) => requestsNothing || !resources?.requests?.[resource])
+    const container = lastingContainers(pod).find(
+      ({ resources }) => requestsNothing || !resources?.requests?.[resource],
+    )
     if (container) return `in container ${container.name} of Pod ${pod.metadata.name}`
   }
   return undefined
@@ -101,7 +103,7 @@ function placeWithoutRequest(pods: readonly Stored<Pod>[], resource: string): st
 function valuesOf(pod: Stored<Pod>, resource: string, usage: ReadonlyMap<string, string>, load: Load): PodValues {
   const request = requestOf(pod, resource)
   if (pod.status?.phase === 'Pending') return { request, isStarting: true }
-  const containers = containersOf(pod)
+  const containers = lastingContainers(pod)
   const used = containers.flatMap(({ name }) => usage.get(`${pod.metadata.name}/${name}/${resource}`) ?? [])
   if (used.length < containers.length) return { request }
   if (resource === 'cpu' && isWarmingUp(pod, load)) return { request, isStarting: true }
@@ -121,14 +123,8 @@ function isWarmingUp(pod: Stored<Pod>, { windowStartsMs, nowMs }: Load): boolean
   return !isReady(pod) && changeMs < startMs + READINESS_DELAY_MS
 }
 
-/** The containers that keep running: the ordinary ones, and the sidecars. */
-function containersOf({ spec }: Pod): Container[] {
-  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? []
-  return [...(spec?.containers ?? []), ...sidecars]
-}
-
 function requestOf(pod: Pod, resource: string): number {
-  return sum(containersOf(pod).map(({ resources }) => amountOf(resource, resources?.requests?.[resource] ?? '0')))
+  return sum(lastingContainers(pod).map(({ resources }) => amountOf(resource, resources?.requests?.[resource] ?? '0')))
 }
 
 /** Millicores or bytes. */

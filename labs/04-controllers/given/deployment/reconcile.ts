@@ -10,9 +10,16 @@ import { claim, claimPatches } from '#controllers/claims.ts'
 import { obsoleteReplicaSets } from '#controllers/deployment/history.ts'
 import { isScaled, scalingStep } from '#controllers/deployment/proportions.ts'
 import { recreateStep } from '#controllers/deployment/recreate.ts'
-import { REVISION } from '#controllers/deployment/revisions.ts'
+import { MAX_REPLICAS, REVISION } from '#controllers/deployment/revisions.ts'
 import { rollingUpdateStep } from '#controllers/deployment/rolling-update.ts'
-import { type Rollout, type RolloutStep, replicasOf, rolloutOf } from '#controllers/deployment/rollout.ts'
+import {
+  allReplicaSets,
+  type Rollout,
+  type RolloutStep,
+  replicasOf,
+  rolloutOf,
+  totalReplicas,
+} from '#controllers/deployment/rollout.ts'
 import {
   availability,
   countReplicas,
@@ -23,6 +30,7 @@ import {
 } from '#controllers/deployment/status.ts'
 import type { Deployment, DeploymentCondition, DeploymentStatus, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import type { Action, Decision, UpdateAction } from '#kit/contracts/controllers.ts'
+import { isFinished } from '../pods.ts'
 import { deletion, writeStatus } from '../writes.ts'
 import { createReplicaSet, newReplicaSetName, updateReplicaSets } from './replica-set-writes.ts'
 
@@ -71,9 +79,41 @@ export function reconcileDeployment(world: DeploymentWorld): Decision {
 /** A user who scales, or has paused the rollout, comes before the rollout. */
 function nextStep(rollout: Rollout, pods: readonly Stored<Pod>[]): RolloutStep {
   const { spec } = rollout.deployment
-  if (isScaled(rollout)) return scalingStep(rollout)
-  if (spec?.paused) return NOTHING
-  return spec?.strategy?.type === 'Recreate' ? recreateStep(rollout, pods) : rollingUpdateStep(rollout)
+  if (isScaled(rollout)) return scalingStep(withFormerTotals(rollout))
+  if (spec?.paused) return isScaledFromZero(rollout, pods) ? scalingStep(rollout) : NOTHING
+  if (spec?.strategy?.type === 'Recreate') return recreateStep(rollout, pods)
+  return countsPodsThatLeave(rollout.newReplicaSet) ? NOTHING : rollingUpdateStep(rollout)
+}
+
+/** `proportionalSizes` is promised the annotation `max-replicas`, which an adopted ReplicaSet does not have. */
+function withFormerTotals({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Rollout {
+  const annotated = (replicaSet: Stored<ReplicaSet>): Stored<ReplicaSet> => {
+    const { metadata } = replicaSet
+    if (Number(metadata.annotations?.[MAX_REPLICAS]) > 0) return replicaSet
+    const total = deployment.status?.replicas || replicasOf(replicaSet)
+    const annotations = { ...metadata.annotations, [MAX_REPLICAS]: String(total) }
+    return { ...replicaSet, metadata: { ...metadata, annotations } }
+  }
+  return {
+    deployment,
+    newReplicaSet: newReplicaSet && annotated(newReplicaSet),
+    oldReplicaSets: oldReplicaSets.map(annotated),
+  }
+}
+
+/** `isScaled` looks only at ReplicaSets that have replicas. With Recreate, the former pods must have ended first. */
+function isScaledFromZero(rollout: Rollout, pods: readonly Stored<Pod>[]): boolean {
+  const { deployment } = rollout
+  if (replicasOf(deployment) === 0 || totalReplicas(allReplicaSets(rollout)) > 0) return false
+  return deployment.spec?.strategy?.type !== 'Recreate' || pods.every(isFinished)
+}
+
+/**
+ * A rolling update may count on each available pod of the new ReplicaSet, so after that one has shrunk, the update
+ * waits until its status has followed.
+ */
+function countsPodsThatLeave(replicaSet: Stored<ReplicaSet> | undefined): boolean {
+  return replicaSet !== undefined && (replicaSet.status?.availableReplicas ?? 0) > replicasOf(replicaSet)
 }
 
 /**

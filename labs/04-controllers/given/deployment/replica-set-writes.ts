@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { controllerReference } from '#controllers/claims.ts'
-import { revisionAnnotations, sizeAnnotations } from '#controllers/deployment/revisions.ts'
+import { exactRevisionOf, REVISION, revisionAnnotations, sizeAnnotations } from '#controllers/deployment/revisions.ts'
 import {
   allReplicaSets,
   POD_TEMPLATE_HASH,
@@ -25,7 +25,7 @@ export function newReplicaSetName({ metadata, spec, status }: Stored<Deployment>
 
 /** The creation of the ReplicaSet with the Deployment's template. Its selector and labels carry the template's hash. */
 export function createReplicaSet(rollout: Rollout, replicas: number): CreateAction {
-  const { deployment, oldReplicaSets } = rollout
+  const { deployment } = rollout
   const { metadata, spec } = deployment
   const name = newReplicaSetName(deployment)
   const hash = { [POD_TEMPLATE_HASH]: name.slice(metadata.name.length + 1) }
@@ -37,7 +37,7 @@ export function createReplicaSet(rollout: Rollout, replicas: number): CreateActi
       name,
       namespace: metadata.namespace,
       labels: templateLabels,
-      annotations: { ...revisionAnnotations(deployment, undefined, oldReplicaSets), ...sizeAnnotations(deployment) },
+      annotations: { ...annotationsOfNew(rollout), ...sizeAnnotations(deployment) },
       ownerReferences: [controllerReference(deployment)],
     },
     spec: {
@@ -59,9 +59,7 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
     const isNew = replicaSet === rollout.newReplicaSet
     const size = scaleTo[name]
     const annotations = {
-      ...(isNew
-        ? revisionAnnotations(deployment, replicaSet, rollout.oldReplicaSets)
-        : replicaSet.metadata.annotations),
+      ...(isNew ? annotationsOfNew(rollout) : replicaSet.metadata.annotations),
       ...(size !== undefined && sizeAnnotations(deployment)),
     }
     const object: Stored<ReplicaSet> = {
@@ -83,6 +81,15 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
     const scaled = size === undefined ? undefined : scalingNote(deployment, name, replicasOf(replicaSet), size)
     return [{ do: 'update', resource: 'replicaSets', object, onSuccess: scaled }]
   })
+}
+
+/** `revisionAnnotations` may count with `revisionOf`, which rounds huge revisions, so those are counted here. */
+function annotationsOfNew({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Record<string, string> {
+  const annotations = revisionAnnotations(deployment, newReplicaSet, oldReplicaSets)
+  const revision = oldReplicaSets
+    .map((old) => exactRevisionOf(old) + 1n)
+    .reduce((highest, next) => (next > highest ? next : highest), exactRevisionOf(newReplicaSet ?? {}))
+  return revision > Number.MAX_SAFE_INTEGER ? { ...annotations, [REVISION]: String(revision) } : annotations
 }
 
 function scalingNote(deployment: Stored<Deployment>, name: string, from: number, to: number): EventNote | undefined {

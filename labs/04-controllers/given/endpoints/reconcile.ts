@@ -15,6 +15,7 @@ import { familyOf } from '#kit/api/ip-address.ts'
 import type { Endpoint, EndpointSlice, EndpointSubset, Endpoints, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 import type { Action, Decision } from '#kit/contracts/controllers.ts'
+import { lastingContainers } from '../pods.ts'
 import { deletion } from '../writes.ts'
 import { withTriggerTime } from './trigger-times.ts'
 
@@ -51,12 +52,17 @@ export function reconcileEndpointSlices(world: EndpointSliceWorld): Decision {
 /** A slice has addresses of one family, and cannot change it. */
 function reconcileFamily(world: EndpointSliceWorld, addressType: string): Action[] {
   const { service, pods, zones, triggerTime } = world
-  const slices = world.slices.filter((slice) => slice.addressType === addressType)
-  const selected = withAddressOf(addressType, selectedPods(service, pods))
+  const slices = world.slices.filter((slice) => slice.addressType === addressType).map(withLists)
+  const selected = withAddressOf(addressType, selectedPods(service, pods)).map(withSidecarsAsContainers)
   const labels = { ...serviceLabels(service), [SERVICE_NAME]: service.metadata.name, [MANAGED_BY]: OUR_NAME }
   const plan = recycle(packSlices(portGroups(service, selected, zones), slices))
-  const planned = new Set([...plan.update.map(({ slice }) => slice), ...plan.delete])
-  const relabelled = slices.filter((slice) => !planned.has(slice) && !isDeepStrictEqual(slice.metadata.labels, labels))
+  // By name, because a plan may contain copies of the slices.
+  const planned = new Set(
+    [...plan.update.map(({ slice }) => slice), ...plan.delete].map(({ metadata }) => metadata.name),
+  )
+  const relabelled = slices.filter(
+    ({ metadata }) => !planned.has(metadata.name) && !isDeepStrictEqual(metadata.labels, labels),
+  )
   const { namespace, name } = service.metadata
   const metadata = { generateName: `${name}-`, namespace, ownerReferences: [controllerReference(service)] }
   const labelled = (slice: EndpointSlice) => withTriggerTime({ ...slice.metadata, labels }, triggerTime)
@@ -90,6 +96,17 @@ function withAddressOf(family: string, pods: readonly Stored<Pod>[]): Stored<Pod
   })
 }
 
+/** `packSlices` is promised lists by its types, but upstream's API server sends `null` for an empty one. */
+function withLists(slice: Stored<EndpointSlice>): Stored<EndpointSlice> {
+  return { ...slice, endpoints: slice.endpoints ?? [], ports: slice.ports ?? [] }
+}
+
+/** `targetPort` looks for a name "in any container", so it finds the sidecars in `spec.containers`, too. */
+function withSidecarsAsContainers(pod: Stored<Pod>): Stored<Pod> {
+  if (!pod.spec?.initContainers) return pod
+  return { ...pod, spec: { ...pod.spec, containers: lastingContainers(pod), initContainers: [] } }
+}
+
 export interface EndpointsWorld {
   readonly service: Stored<Service>
   readonly pods: readonly Stored<Pod>[]
@@ -100,7 +117,9 @@ export interface EndpointsWorld {
 export function reconcileEndpoints({ service, pods, endpoints, triggerTime }: EndpointsWorld): Decision {
   if (!selects(service)) return { actions: [] }
   // Only the slices have endpoints of both families.
-  const selected = withAddressOf(familiesOf(service)[0] ?? '', selectedPods(service, pods))
+  const selected = withAddressOf(familiesOf(service)[0] ?? '', selectedPods(service, pods)).map(
+    withSidecarsAsContainers,
+  )
   const subsets = withHostnames(endpointSubsets(service, selected), service, selected)
   const { namespace, name } = service.metadata
   const labels = serviceLabels(service)

@@ -1,0 +1,104 @@
+/** Given code hands the functions of the steps only inputs that their comments promise. */
+import { describe, expect, it, vi } from 'vitest'
+import { scalingStep } from '#controllers/deployment/proportions.ts'
+import { MAX_REPLICAS, REVISION, revisionAnnotations } from '#controllers/deployment/revisions.ts'
+import { packSlices } from '#controllers/endpoints/pack.ts'
+import { endpointPorts } from '#controllers/endpoints/pod-endpoint.ts'
+import { endpointSubsets } from '#controllers/endpoints/subsets.ts'
+import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
+import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/endpoints/reconcile.ts'
+import type { Deployment, EndpointSlice, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import {
+  controlledBy,
+  deployment,
+  NOW_MS,
+  pod,
+  replicaSet,
+  service,
+  stored,
+  template,
+} from '../../labs/04-controllers/tests/support/objects.ts'
+
+vi.mock('#controllers/deployment/proportions.ts', { spy: true })
+vi.mock('#controllers/deployment/revisions.ts', { spy: true })
+vi.mock('#controllers/endpoints/pack.ts', { spy: true })
+vi.mock('#controllers/endpoints/pod-endpoint.ts', { spy: true })
+vi.mock('#controllers/endpoints/subsets.ts', { spy: true })
+
+describe('a Deployment', () => {
+  const strategy = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+  const web = deployment({ replicas: 4, strategy, template: template('new') }, { status: { replicas: 5 } })
+
+  /** Its name is also its image. */
+  function owned(name: string, replicas: number, availableReplicas: number, annotations = {}): Stored<ReplicaSet> {
+    return replicaSet(name, replicas, {
+      metadata: { ...controlledBy(web), labels: { app: 'web' }, annotations },
+      spec: { selector: web.spec!.selector, template: template(name) },
+      status: { replicas, availableReplicas },
+    })
+  }
+
+  function written(of: Stored<Deployment>, replicaSets: Stored<ReplicaSet>[], pods: Stored<Pod>[] = []): ReplicaSet[] {
+    const { actions } = reconcileDeployment({ deployment: of, replicaSets, pods, nowMs: NOW_MS })
+    return actions.flatMap((action) =>
+      'object' in action && action.resource === 'replicaSets' ? [action.object as ReplicaSet] : [],
+    )
+  }
+
+  it('stops no old pod while the status of the new ReplicaSet counts more pods than it asks for', () => {
+    const afterShrinking = (available: number) =>
+      written(web, [owned('old', 3, 3), owned('new', 2, available, { [REVISION]: '1' })])
+    expect(afterShrinking(4)).toEqual([])
+    expect(afterShrinking(2)).toMatchObject([{ metadata: { name: 'old' }, spec: { replicas: 2 } }])
+  })
+
+  it('gives an adopted ReplicaSet a former total before it is scaled', () => {
+    const sizes = { 'deployment.kubernetes.io/desired-replicas': '3', [MAX_REPLICAS]: '4' }
+    written(web, [owned('adopted', 3, 3), owned('new', 1, 0, sizes)])
+    expect(vi.mocked(scalingStep).mock.lastCall?.[0]).toMatchObject({
+      oldReplicaSets: [{ metadata: { annotations: { [MAX_REPLICAS]: '5' } } }],
+      newReplicaSet: { metadata: { annotations: sizes } },
+    })
+  })
+
+  it('is scaled up from 0 while it is paused, but with Recreate only after its pods have ended', () => {
+    const paused = (type: string) => deployment({ replicas: 4, paused: true, strategy: { type } })
+    const empty = [owned('old', 0, 0)]
+    expect(written(paused('RollingUpdate'), empty, [pod('a')])).toMatchObject([{ spec: { replicas: 4 } }])
+    expect(written(paused('Recreate'), empty, [pod('a')])).toEqual([])
+    expect(written(paused('Recreate'), empty)).toMatchObject([{ spec: { replicas: 4 } }])
+  })
+
+  it('counts a huge revision exactly, although the step may round it', () => {
+    vi.mocked(revisionAnnotations).mockReturnValueOnce({ [REVISION]: '3546343826724306000' })
+    const [created] = written(web, [owned('old', 4, 4, { [REVISION]: '3546343826724305832' })])
+    expect(created?.metadata?.annotations?.[REVISION]).toBe('3546343826724305833')
+  })
+})
+
+describe('a Service', () => {
+  const web = service('web', { selector: { app: 'web' }, ports: [{ port: 443, targetPort: 'https' }] })
+  const nulls = { addressType: 'IPv4', endpoints: null, ports: null }
+  const placeholder = stored('EndpointSlice', 'web-a', nulls) as unknown as Stored<EndpointSlice>
+
+  it('shows the sidecars of its pods as containers, and no other init containers', () => {
+    const initContainers = [{ name: 'migration' }, { name: 'proxy', restartPolicy: 'Always' }]
+    const pods = [pod('a', { ip: '10.0.0.1', spec: { initContainers } })]
+    const shown = { spec: { containers: [{ name: 'main' }, { name: 'proxy' }], initContainers: [] } }
+    reconcileEndpointSlices({ service: web, pods, slices: [] })
+    expect(vi.mocked(endpointPorts).mock.lastCall?.[1]).toMatchObject(shown)
+    reconcileEndpoints({ service: web, pods, endpoints: undefined })
+    expect(vi.mocked(endpointSubsets).mock.lastCall?.[1]).toMatchObject([shown])
+  })
+
+  it("shows empty lists where upstream's API server sends null", () => {
+    reconcileEndpointSlices({ service: web, pods: [], slices: [placeholder] })
+    expect(vi.mocked(packSlices).mock.lastCall?.[1]).toMatchObject([{ endpoints: [], ports: [] }])
+  })
+
+  it('writes a slice only once if the plan has a copy of it', () => {
+    vi.mocked(packSlices).mockReturnValueOnce({ create: [], update: [], delete: [{ ...placeholder }] })
+    const { actions } = reconcileEndpointSlices({ service: web, pods: [], slices: [placeholder] })
+    expect(actions).toMatchObject([{ do: 'delete', name: 'web-a' }])
+  })
+})
