@@ -507,6 +507,12 @@
   find: "services.filter(({ protocol }) => protocol === 'UDP')"
   replace: "services.filter(({ protocol }) => protocol !== 'SCTP')"
 - step: "6.7"
+  name: only-node-ports-at-the-node
+  mistake: Expects only node ports at the node's address, although a load balancer may have that address, too.
+  file: stale-flows.ts
+  find: "if (toNode && flow.port === nodePort) return true"
+  replace: "if (toNode) return flow.port === nodePort"
+- step: "6.7"
   name: node-port-at-any-address
   mistake: Takes a server outside the cluster for a node port, because its port has the same number.
   file: stale-flows.ts

@@ -28,6 +28,8 @@ const SERVICE_NAME_LABEL = 'kubernetes.io/service-name'
  * - The first of an endpoint's `addresses` counts. A missing condition means `ready: true`, `serving: true` and
  *   `terminating: false`. An endpoint is local if its `nodeName` is this node's name.
  *
+ * In a dual-stack cluster, the caller also shows slices of IPv6 with the type IPv4, so an address may contain colons.
+ *
  * @lab 6.1 Collect the endpoints of each Service port
  */
 export function endpointsByServicePort(slices: readonly EndpointSlice[], nodeName: string): EndpointsByServicePort {

@@ -10,10 +10,13 @@ import { podInFamily, policyInFamily, serviceInFamily, sliceInFamily } from '#pr
 import { fromIp6tables, markRange, toIp6Table, toIp6tables } from '#proxy/given/families/ipv6-spelling.ts'
 import { nodeTable } from '#proxy/given/nftables/table.ts'
 import { podInfoOf } from '#proxy/given/policies/pod-info.ts'
+import { inSpellingOf } from '#proxy/given/rule-spelling.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { isolationOf } from '#proxy/policies/isolation.ts'
 import { policyRules } from '#proxy/policies/policy-rules.ts'
 import { servicePortsOf } from '#proxy/service-ports.ts'
+import { expectSameItems } from '#testing/by-meaning.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const web: Service = {
   metadata: { namespace: 'default', name: 'web' },
@@ -71,6 +74,7 @@ const REFUSAL =
   '-A KUBE-SERVICES -d fd00:10:96::52/128 -p udp -m comment --comment "default/idle has no endpoints" -m udp --dport 53 -j REJECT --reject-with icmp6-port-unreachable'
 
 it('the rules of a Service are those of ip6tables for its second address', () => {
+  onlyForOurSolution(6, "upstream's comments, spelling and order of rules")
   const { nat, filter } = rulesFor('IPv6')
   const ofServices = /^-A KUBE-(EXT|NODEPORTS|SEP|SERVICES|SVC)/
   expect(
@@ -114,11 +118,49 @@ it('rules that were read from the kernel are equal to the wanted ones', () => {
   const { nat, filter } = rulesFor('IPv6')
   const range = `-A KUBE-FW-X -s ${markRange('2001:db8::/32')} -j KUBE-EXT-X`
   expect(toIp6tables(range)).toBe('-A KUBE-FW-X -s 2001:db8::/32 -j KUBE-EXT-X')
-  for (const line of [...nat, ...filter, range]) expect(fromIp6tables(toIp6tables(line))).toBe(line)
+  for (const line of [...nat, ...filter, range]) {
+    const rule = line.replace(/^-A \S+ /, '')
+    expect(readBack(rule, toIp6tables(rule))).toBe(rule)
+  }
+})
+
+/** The present rule as kube-proxy compares it with the wanted one, if `ip6tables-save` has printed this text. */
+function readBack(wanted: string, printed: string): string | undefined {
+  const inNat = (rule: string) => ({ nat: { KUBE: [rule] }, filter: {} })
+  return inSpellingOf(inNat(wanted), inNat(fromIp6tables(printed))).nat.KUBE?.[0]
+}
+
+it.each([
+  ['--source fd00::5/32 ! --dst fd00::6/32', '-s fd00::5/128 ! -d fd00::6/128'],
+  ['--src 2001:db8::/032 --destination fd00::1/32', '-s 2001:db8::/32 -d fd00::1/128'],
+  ['-j REJECT --reject-with icmp-admin-prohibited', '-j REJECT --reject-with icmp6-adm-prohibited'],
+  ['-j REJECT --reject-with icmp-host-unreachable', '-j REJECT --reject-with icmp6-addr-unreachable'],
+  ['-m recent --set --mask 255.255.255.255', '-m recent --set --mask ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff'],
+])('"%s" is translated for ip6tables, and recognised when it is read', (rule, translated) => {
+  expect(toIp6tables(rule)).toBe(translated)
+  expect(readBack(rule, translated)).toBe(rule)
+})
+
+it('an address without a length is the one that the kernel prints with /128, and no other', () => {
+  expect(readBack('-s fd00::5', '-s fd00::5/128')).toBe('-s fd00::5')
+  expect(readBack('-s fd00::5', '-s fd00::/32')).not.toBe('-s fd00::5')
+  const dnat = '-p tcp -j DNAT --to-destination'
+  expect(readBack(`${dnat} fd00::5:80`, `${dnat} [fd00::6]:80`)).toBe(`${dnat} fd00::6:80`)
+})
+
+it('a command of nft goes to the table for IPv6, whatever white space it has', () => {
+  expect(toIp6Table('add chain ip  kube-proxy A')).toBe('add chain ip6 kube-proxy A')
+})
+
+it('a range of 32 bits in a NetworkPolicy does not look like one address', () => {
+  const ruleWith = (cidr: string) => ({ from: [{ ipBlock: { cidr } }] })
+  const { spec } = policyInFamily({ spec: { podSelector: {}, ingress: [ruleWith('2001:db8::/32')] } }, 'IPv6')
+  expect(spec?.ingress).toEqual([ruleWith('2001:db8::/032')])
 })
 
 it('the name of a Service has both addresses', () => {
-  expect(serviceRecords(web, undefined, 'cluster.local').filter(({ type }) => type !== 'SRV')).toEqual([
+  const records = serviceRecords(web, undefined, 'cluster.local').filter(({ type }) => type !== 'SRV')
+  expectSameItems(records, [
     { name: 'web.default.svc.cluster.local', type: 'A', data: '10.96.5.1' },
     { name: '1.5.96.10.in-addr.arpa', type: 'PTR', data: 'web.default.svc.cluster.local' },
     { name: 'web.default.svc.cluster.local', type: 'AAAA', data: 'fd00:10:96::51' },
@@ -139,7 +181,7 @@ it('the name of a headless Service has the addresses of both families, but only 
   const endpoints = endpointsOfSlices([stopped, ...slices] as Stored<EndpointSlice>[])
   const records = serviceRecords(headless, endpoints.get('default/web'), 'cluster.local')
   const of = (name: string) => records.filter((record) => record.name === name).map(({ type, data }) => [type, data])
-  expect(of('web.default.svc.cluster.local')).toEqual([
+  expectSameItems(of('web.default.svc.cluster.local'), [
     ['A', '10.244.1.5'],
     ['A', '10.244.2.6'],
     ['AAAA', 'fd00:10:244:1::5'],

@@ -43,8 +43,22 @@ function cleaner(list: () => Promise<string>) {
 it('the output of conntrack is parsed', () => {
   const from = { protocol: 'UDP', port: 53 }
   expect(parseFlows(LINES.join('\n'))).toEqual([
-    { ...from, source: '10.244.1.99', sourcePort: 40_000, destination: '10.96.0.10', replySource: '10.244.1.5' },
-    { ...from, source: '10.244.1.98', sourcePort: 41_000, destination: '192.0.2.53', replySource: '192.0.2.53' },
+    {
+      ...from,
+      source: '10.244.1.99',
+      sourcePort: 40_000,
+      destination: '10.96.0.10',
+      replySource: '10.244.1.5',
+      replyPort: 5353,
+    },
+    {
+      ...from,
+      source: '10.244.1.98',
+      sourcePort: 41_000,
+      destination: '192.0.2.53',
+      replySource: '192.0.2.53',
+      replyPort: 53,
+    },
   ])
 })
 
@@ -61,6 +75,15 @@ it('flows are read only after a change of a UDP Service or its endpoints', async
   await flows.clean([service, tcp], { [service.name]: [endpoint('10.244.1.5')] })
   expect([reads, deleted]).toEqual([1, []])
   await flows.clean([service], { [service.name]: [endpoint('10.244.2.7')] })
+  expect(deleted.map(({ source }) => source)).toEqual(['10.244.1.99'])
+})
+
+it('a flow is stale if its endpoint now listens at another port', async () => {
+  const { cleaner: flows, deleted } = cleaner(async () => LINES.join('\n'))
+  const moved = { ...endpoint('10.244.1.5'), port: 5454 }
+  await flows.clean([service], { [service.name]: [endpoint('10.244.1.5'), moved] })
+  expect(deleted).toEqual([])
+  await flows.clean([service], { [service.name]: [moved] })
   expect(deleted.map(({ source }) => source)).toEqual(['10.244.1.99'])
 })
 

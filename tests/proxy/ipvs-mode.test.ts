@@ -5,9 +5,11 @@ import { checkOptions } from '#cluster/boot/boot-options.ts'
 import { hasIpvs, parseIpvsTable } from '#cluster/network/node-ipvs.ts'
 import type { CoreEvent, Endpoint, EndpointSlice, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { serviceChain } from '#proxy/given/chain-names.ts'
 import { MemoryIpvs } from '#proxy/given/ipvs/memory-ipvs.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import { startKubeProxy } from '#proxy/given/proxier.ts'
+import { servicePortsOf } from '#proxy/service-ports.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import { createPartialCluster } from '../partial-cluster.ts'
 
@@ -65,6 +67,15 @@ describe('kube-proxy with IPVS', () => {
     ipvs.servers
       .find((server) => server.address === address)
       ?.realServers.map(({ address, weight }) => `${address}*${weight}`)
+
+  /** The rules that lead an external address to this Service. */
+  function capturesOf(number: number): string[] {
+    const [port] = servicePortsOf({
+      metadata: keyOf(number),
+      spec: { clusterIP: `10.96.5.${number}`, ports: [{ port: 80 }] },
+    })
+    return (stack.rules.nat['KUBE-SERVICES'] ?? []).filter((rule) => rule.includes(serviceChain('EXT', port!)))
+  }
 
   function setConnections(connections: number): void {
     ipvs.servers = ipvs.servers.map((server) => ({
@@ -131,14 +142,14 @@ describe('kube-proxy with IPVS', () => {
     await createService(1, { externalIPs: ['192.0.2.9'] }, [HERE])
     await createService(2, { externalIPs: ['192.0.2.9', '10.96.5.1'] }, [THERE])
     for (const address of ['192.0.2.9:80', '10.96.5.1:80']) expect(realServers(address)).toEqual(['10.244.1.5:8080*1'])
-    expect(JSON.stringify(stack.rules)).not.toContain('web-2 external IP')
+    expect(capturesOf(2)).toEqual([])
     expect(new Set(warnings())).toEqual(new Set(['web-2 AddressInUse 1']))
 
     setConnections(1)
     await cluster.client.delete(resources.services, keyOf(1))
     await cluster.run(SYNC_MS)
     expect(realServers('192.0.2.9:80')).toEqual(['10.244.2.7:8080*1'])
-    expect(JSON.stringify(stack.rules)).toContain('web-2 external IP')
+    expect(capturesOf(2)).toEqual([expect.stringContaining('192.0.2.9')])
   })
 
   it('does not serve a Service whose source ranges the kernel refuses, and serves the others', async () => {

@@ -10,7 +10,7 @@ import { silentLog } from '#kit/contracts/log.ts'
 import type { EndpointInfo, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import { Fragments } from '#proxy/given/fragments.ts'
 import { KernelTable } from '#proxy/given/nftables/kernel-table.ts'
-import { parseNftTable } from '#proxy/given/nftables/parse-table.ts'
+import { parseNftTable, parseSetTimeouts } from '#proxy/given/nftables/parse-table.ts'
 import { inSpellingOf } from '#proxy/given/nftables/rule-spelling.ts'
 import { type NodeTable, nodeTable } from '#proxy/given/nftables/table.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -101,6 +101,12 @@ describeWith(['docker', 'nft'], 'nftables mode', () => {
     await apply(wanted)
     expect(written).toEqual([])
     expect((await present()).serviceIps).toEqual(wanted.maps['service-ips'])
+
+    const patient = services.map((service) => ({ ...service, affinitySeconds: service.affinitySeconds && 5_401 }))
+    await apply(nodeTable(patient, endpoints, config))
+    const renewed = (await applier.list())!
+    expect(Object.values(parseSetTimeouts(renewed)), 'the timeouts of session affinity').toEqual([5_401, 5_401])
+    expect(inSpellingOf(wanted.chains, parseNftTable(renewed).chains)).toMatchObject(wanted.chains)
 
     await apply(nodeTable(services.slice(0, 2), endpoints, config))
     await apply(wanted)

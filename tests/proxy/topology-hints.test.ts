@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { reconcileEndpointSlices } from '#controllers/given/endpoints/reconcile.ts'
 import type { EndpointSlice, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { endpointsByServicePort } from '#proxy/endpoints.ts'
-import { serviceChain } from '#proxy/given/chain-names.ts'
+import { endpointChain, serviceChain } from '#proxy/given/chain-names.ts'
 import { rulesPerService } from '#proxy/given/rules.ts'
 import { preferredEndpoints } from '#proxy/given/topology.ts'
 import { servicePortsOf } from '#proxy/service-ports.ts'
@@ -32,15 +32,11 @@ function endpointsIn(zone: string | undefined, pods: readonly Stored<Pod>[], tra
     throw error
   }
   const config = { clusterCidr: '10.244.0.0/16' }
-  const [made] = rulesPerService(
-    ports,
-    endpointsByServicePort(slices, 'node-1'),
-    config,
-    fail,
-    preferredEndpoints(service, slices, 'node-1', zone),
-  )
+  const endpoints = endpointsByServicePort(slices, 'node-1')
+  const [made] = rulesPerService(ports, endpoints, config, fail, preferredEndpoints(service, slices, 'node-1', zone))
   const chosen = made?.rules.nat?.[serviceChain('SVC', ports[0]!)]?.join('\n') ?? ''
-  return [...chosen.matchAll(/-> ([\d.]+):80/g)].map(([, ip]) => ip!)
+  const all = endpoints[ports[0]!.name] ?? []
+  return all.filter((endpoint) => chosen.includes(endpointChain(ports[0]!, endpoint))).map(({ ip }) => ip)
 }
 
 it('keeps traffic in its zone, if the Service wants that and the zone has ready endpoints', () => {

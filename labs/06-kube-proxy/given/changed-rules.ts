@@ -41,13 +41,19 @@ export function textsBetween(present: Rules, wanted: Rules): string[] {
   const created = Object.keys(wanted.nat).filter(isNew)
   if (created.length <= CHAINS_AT_ONCE) return [changesBetween(present, wanted)].filter((text) => text !== '')
   const groups = inGroups(created)
-  const write = (nat: Chains) => changesBetween(NO_RULES, { nat, filter: {} })
+  const emptied = (chains: readonly string[]) => natOnly(chains.map((chain) => [chain, []]))
+  const filled = (chains: readonly string[]) => natOnly(chains.map((chain) => [chain, wanted.nat[chain]!]))
   const nat = { ...present.nat, ...only(wanted, isNew).nat }
   return [
-    ...groups.map((chains) => write(Object.fromEntries(chains.map((chain) => [chain, []])))),
-    ...groups.map((chains) => write(Object.fromEntries(chains.map((chain) => [chain, wanted.nat[chain]!])))),
+    ...groups.map((chains) => changesBetween(NO_RULES, emptied(chains))),
+    // `changesBetween` is promised that `present` has the wanted chains that exist, so it does not create them again.
+    ...groups.map((chains) => changesBetween(emptied(chains), filled(chains))),
     changesBetween({ ...present, nat }, wanted),
   ].filter((text) => text !== '')
+}
+
+function natOnly(chains: readonly (readonly [string, readonly string[]])[]): Rules {
+  return { nat: Object.fromEntries(chains), filter: {} }
 }
 
 export function inGroups(chains: readonly string[]): string[][] {

@@ -35,7 +35,7 @@ export class FlowCleaner {
     const present = JSON.stringify(udpServices.map((service) => [service, endpoints[service.name]]))
     if (present === this.#cleanFor) return
     try {
-      const stale = staleFlows(parseFlows(await this.#table.list()), services, endpoints, this.#config)
+      const stale = this.#staleOf(parseFlows(await this.#table.list()), services, endpoints)
       if (stale.length > 0) await this.#table.delete(stale)
       if (stale.length > 0) this.#log.info(`deleted ${stale.length} stale UDP flows`)
       this.#cleanFor = present
@@ -44,6 +44,42 @@ export class FlowCleaner {
       this.#log.warn(`UDP clients may keep sending to endpoints that are gone: ${describeError(error)}`)
     }
   }
+
+  /**
+   * `staleFlows` compares only addresses, so it gets the flows of one reply port at a time, and is promised that the
+   * endpoints which it sees listen at that port.
+   */
+  #staleOf(
+    flows: readonly ListedFlow[],
+    services: readonly ServicePortInfo[],
+    endpoints: EndpointsByServicePort,
+  ): Flow[] {
+    const targetPorts = new Set(Object.values(endpoints).flatMap((list) => list.map(({ port }) => port)))
+    const groups = new Map<number | undefined, Flow[]>()
+    for (const { replyPort, ...flow } of flows) {
+      const key = replyPort === undefined || targetPorts.has(replyPort) ? replyPort : NO_TARGET_PORT
+      const group = groups.get(key) ?? []
+      group.push(flow)
+      groups.set(key, group)
+    }
+    return [...groups].flatMap(([port, group]) =>
+      staleFlows(group, services, port === undefined ? endpoints : listeningAt(port, endpoints), this.#config),
+    )
+  }
+}
+
+/** Stands for all ports at which no endpoint listens. */
+const NO_TARGET_PORT = 0
+
+function listeningAt(port: number, endpoints: EndpointsByServicePort): EndpointsByServicePort {
+  return Object.fromEntries(
+    Object.entries(endpoints).map(([name, list]) => [name, list.filter((endpoint) => endpoint.port === port)]),
+  )
+}
+
+interface ListedFlow extends Flow {
+  /** The port that replies. The flows of a simulated node have none. */
+  readonly replyPort: number | undefined
 }
 
 /** The node has no program `conntrack`. */
@@ -52,15 +88,17 @@ export class NoConntrack extends Error {
 }
 
 /** Reads lines such as `udp 17 25 src=10.244.1.9 dst=10.96.0.10 sport=4000 dport=53 src=10.244.2.7 dst=… sport=… dport=… use=1`. */
-export function parseFlows(text: string): Flow[] {
+export function parseFlows(text: string): ListedFlow[] {
   return text.split('\n').flatMap((line) => {
     const [protocol = ''] = line.split(' ', 1)
     const values = (name: string) => [...line.matchAll(new RegExp(`\\b${name}=(\\S+)`, 'g'))].map(([, value]) => value!)
     const [source, replySource] = values('src')
     const [destination] = values('dst')
     if (!source || !replySource || !destination) return []
-    const sourcePort = Number(values('sport')[0])
+    const [sourcePort = 0, replyPort] = values('sport').map(Number)
     const port = Number(values('dport')[0])
-    return [{ protocol: protocol.toUpperCase() as Protocol, source, sourcePort, destination, port, replySource }]
+    return [
+      { protocol: protocol.toUpperCase() as Protocol, source, sourcePort, destination, port, replySource, replyPort },
+    ]
   })
 }

@@ -47,7 +47,9 @@ function meaningOf(rule: string): string {
       .map((match) => JSON.stringify(inKernelValues(match)))
     const [, quoted, bare] = /--comment (?:"((?:[^"\\]|\\.)*)"|(\S+))/.exec(rule) ?? []
     const flags = ['--random', '--random-fully', '--reap'].filter((flag) => rule.includes(flag))
-    return JSON.stringify([matches.sort(), target, quoted ?? bare, flags])
+    // `parseRule` ends the address of a target at its first colon, which is too early for IPv6.
+    const translated = /--to\S* (\S+)/.exec(rule)?.[1]
+    return JSON.stringify([matches.sort(), target, translated, quoted ?? bare, flags])
   } catch {
     return rule
   }
@@ -66,8 +68,11 @@ function inKernelValues(match: Match): Match {
   return match
 }
 
-/** "10.244.1.5/16" is "10.244.0.0/16", and "10.96.5.1" is "10.96.5.1/32". */
+/**
+ * "10.244.1.5/16" is "10.244.0.0/16", and "10.96.5.1" is "10.96.5.1/32". In the words of IPv4, "/32" is also one address
+ * of IPv6.
+ */
 function networkOf(cidr: string): string {
-  const range = parseCidr(cidr)
-  return range?.family === 'IPv4' ? `${range.first}/${range.length}` : cidr
+  const range = parseCidr(cidr.replace(/\/32$/, ''))
+  return range ? `${range.first}/${range.length}` : cidr
 }

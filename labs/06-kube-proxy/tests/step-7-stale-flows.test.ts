@@ -105,6 +105,10 @@ describe('a UDP flow to a Service', () => {
           services,
         )
       }
+      noteRule("A load balancer's address may be that of the node. Clients use it with the Service's port.")
+      const atNode = [{ ...dns, loadBalancerIPs: [NODE], nodePort: 30_053 }]
+      expectStale(false, [flow({ destination: NODE })], [endpoint(HERE)], atNode)
+      expectStale(true, [flow({ destination: NODE, replySource: GONE })], [endpoint(HERE)], atNode)
     },
   )
 

@@ -15,6 +15,7 @@ import { inSpellingOf } from '#proxy/given/nftables/rule-spelling.ts'
 import { nodeTable } from '#proxy/given/nftables/table.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { servicePortsOf } from '#proxy/service-ports.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { recording } from '../files.ts'
 
 interface Situation {
@@ -42,6 +43,7 @@ const apiServer: ServicePortInfo = {
 
 describe('the rules of kube-proxy 1.32', () => {
   it.each(situations)('%s', (_, { objects, rules }) => {
+    onlyForOurSolution(6, "upstream's comments, spelling and order of rules")
     const services = objects.filter((object): object is Service => object.kind === 'Service').filter(isOurs)
     const slices = objects.filter((object): object is EndpointSlice => object.kind === 'EndpointSlice')
     const ports = [apiServer, ...services.flatMap(servicePortsOf)]

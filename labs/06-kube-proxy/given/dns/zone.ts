@@ -77,14 +77,17 @@ export function endpointsOfSlices(slices: readonly Stored<EndpointSlice>[]): Rea
   return found
 }
 
-/** `ready` is true if it is not given. */
+/**
+ * Step 6.9 is promised a subset as in an Endpoints object, which has neither `null` nor "" as the name of a port.
+ * `ready` is true if it is not given.
+ */
 function subsetOf({ endpoints, ports }: EndpointSlice): EndpointSubset {
-  const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false)
+  const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false)
   return {
     addresses: ready.flatMap(({ addresses, hostname }) =>
       addresses.map((ip) => ({ ip, ...(hostname && { hostname }) })),
     ),
-    ports: (ports ?? []).flatMap(({ port, ...rest }) => (port === undefined ? [] : [{ ...rest, port }])),
+    ports: (ports ?? []).flatMap(({ name, port, ...rest }) => (port ? [{ ...rest, ...(name && { name }), port }] : [])),
   }
 }
 

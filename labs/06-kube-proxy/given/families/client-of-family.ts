@@ -76,7 +76,10 @@ export function podInFamily(pod: Pod, family: IpFamily): Pod {
 export function policyInFamily(policy: NetworkPolicy, family: IpFamily): NetworkPolicy {
   const peerInFamily = <Peer extends { ipBlock?: { cidr: string } }>(peer: Peer) => {
     const cidr = peer.ipBlock?.cidr
-    return cidr && familyOf(cidr) !== family ? { ipBlock: { cidr, except: [cidr] } } : peer
+    if (!cidr) return peer
+    if (familyOf(cidr) !== family) return { ipBlock: { cidr, except: [cidr] } }
+    // Step 6.10 may return a range without exceptions as it is, and "/32" would then be one address.
+    return cidr.endsWith('/32') ? { ipBlock: { ...peer.ipBlock, cidr: markRange(cidr) } } : peer
   }
   const { spec } = policy
   if (!spec) return policy

@@ -74,7 +74,7 @@ export class KernelIpvs {
       present,
       wanted.map(({ server }) => server),
     )
-    if (changes.trim() !== '') await this.#write(changes, wanted)
+    if (changes.trim() !== '') await this.#write(withPlainDeletions(changes), wanted)
     this.#owners = new Map(wanted.map(({ server, owner }) => [keyOf(server), owner]))
   }
 
@@ -138,6 +138,16 @@ export class KernelIpvs {
     this.#warned.now.add(message)
     if (!this.#warned.before.has(message)) this.#options.warn(port, reason, message)
   }
+}
+
+/** The tests of step 6.13 accept any options in a deletion, but `ipvsadm` accepts only those that say what to delete. */
+function withPlainDeletions(changes: string): string {
+  const lines = changes.split('\n').map((line) => {
+    const [command, service, address, ...options] = line.trim().split(/\s+/)
+    if (command === '-D') return `-D ${service} ${address}`
+    return command === '-d' ? `-d ${service} ${address} -r ${options[options.indexOf('-r') + 1]}` : line
+  })
+  return lines.join('\n')
 }
 
 function keyOf({ protocol, address }: VirtualServer): string {

@@ -43,14 +43,35 @@ export function textsBetween(present: NodeTable, wanted: NodeTable): string[] {
   const write = (chains: Chains) => nftChanges({ maps: {}, chains: {} }, { maps: {}, chains })
   const rulesOf = (chains: readonly string[]) =>
     Object.fromEntries(chains.map((chain) => [chain, wanted.chains[chain]!]))
+  const renewal = renewSets({ ...present, chains: { ...present.chains, ...rulesOf(groups.flat()) } }, wanted)
   const [first = '', ...others] = [
     ...groups.map((chains) => write(Object.fromEntries(chains.map((chain) => [chain, []])))),
     ...groups.map((chains) => write(rulesOf(chains))),
-    nftChanges({ ...present, chains: { ...present.chains, ...rulesOf(groups.flat()) } }, wanted),
+    renewal.commands + nftChanges(renewal.after, wanted),
   ].map(withLastNewline)
   const texts = [newSets.map(addSet).join('') + first, ...others]
-  const last = texts.pop() + staleSets.map((set) => `delete set ip kube-proxy ${set}\n`).join('')
+  const last = texts.pop() + staleSets.map(deleteSet).join('')
   return [...texts, last].filter((text) => text !== '')
+}
+
+/**
+ * Replaces the sets whose timeout has changed, because older kernels cannot change it. A set can be deleted only while no
+ * rule uses it. So these chains are emptied, and `nftChanges` fills them again in the same transaction.
+ */
+function renewSets(present: NodeTable, wanted: NodeTable): { commands: string; after: NodeTable } {
+  const sets = new Map(
+    Object.entries(wanted.affinity).filter(([set, seconds]) => (present.affinity[set] ?? seconds) !== seconds),
+  )
+  if (sets.size === 0) return { commands: '', after: present }
+  const usesOne = (rule: string) => sets.has(/@(\S+)/.exec(rule)?.[1] ?? '')
+  const users = Object.keys(present.chains).filter((chain) => present.chains[chain]!.some(usesOne))
+  const commands = [
+    ...users.map((chain) => `flush chain ip kube-proxy ${chain}\n`),
+    ...[...sets.keys()].map(deleteSet),
+    ...[...sets].map(addSet),
+  ]
+  const emptied = Object.fromEntries(users.map((chain) => [chain, []]))
+  return { commands: commands.join(''), after: { ...present, chains: { ...present.chains, ...emptied } } }
 }
 
 /** Further commands may follow the text. */
@@ -60,4 +81,8 @@ function withLastNewline(text: string): string {
 
 function addSet([name, seconds]: [string, number]): string {
   return `add set ip kube-proxy ${name} { type ipv4_addr; size 65535; flags dynamic,timeout; timeout ${seconds}s; }\n`
+}
+
+function deleteSet(name: string): string {
+  return `delete set ip kube-proxy ${name}\n`
 }

@@ -1,14 +1,14 @@
 /** The table in the kernel, in nftables mode. */
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Log } from '#kit/contracts/log.ts'
-import type { NftApplier, NftTable } from '#kit/contracts/nft-table.ts'
+import type { NftApplier } from '#kit/contracts/nft-table.ts'
 import type { ProxyConfig } from '#kit/contracts/proxy.ts'
 import type { Fragments } from '../fragments.ts'
 import { type Difference, RulesInKernel } from '../kernel-rules.ts'
 import { baseTable } from './base-table.ts'
 import { isNftServiceChain } from './chain-names.ts'
 import { textsBetween, whatCanDiffer } from './changed-table.ts'
-import { parseNftTable } from './parse-table.ts'
+import { parseNftTable, parseSetTimeouts } from './parse-table.ts'
 import { inSpellingOf } from './rule-spelling.ts'
 import { mergeTables, type NodeTable } from './table.ts'
 
@@ -31,7 +31,7 @@ export class KernelTable extends RulesInKernel<NodeTable, NodeTable> {
       text = baseTable(this.#config)
       await this.#applier.apply(text)
     }
-    const present = ofServices(parseNftTable(text))
+    const present = ofServices(text)
     return { present: { ...present, chains: inSpellingOf(wanted.chains, present.chains) }, wanted }
   }
 
@@ -41,13 +41,14 @@ export class KernelTable extends RulesInKernel<NodeTable, NodeTable> {
 }
 
 /** Without the parts that every node has. */
-function ofServices({ maps, chains }: NftTable): NodeTable {
-  const [affinity, others] = [true, false].map((wanted) =>
-    Object.entries(maps).filter(([name]) => name !== 'nodeport-ips' && name.startsWith('affinity-') === wanted),
-  ) as [[string, object][], [string, Record<string, string>][]]
+function ofServices(text: string): NodeTable {
+  const { maps, chains } = parseNftTable(text)
+  const timeouts = parseSetTimeouts(text)
+  const isAffinity = (name: string) => name.startsWith('affinity-')
+  const affinitySets = Object.keys(maps).filter(isAffinity)
   return {
-    maps: Object.fromEntries(others),
+    maps: Object.fromEntries(Object.entries(maps).filter(([name]) => name !== 'nodeport-ips' && !isAffinity(name))),
     chains: Object.fromEntries(Object.entries(chains).filter(([chain]) => isNftServiceChain(chain))),
-    affinity: Object.fromEntries(affinity.map(([name]) => [name, 0])),
+    affinity: Object.fromEntries(affinitySets.map((name) => [name, timeouts[name] ?? 0])),
   }
 }

@@ -14,6 +14,18 @@ export function parseNftTable(text: string): NftTable {
   return { maps, chains }
 }
 
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { d: 86_400, h: 3_600, m: 60, s: 1 }
+
+/** The timeout of each set that has one, in seconds. `nft` prints 5400 seconds as "1h30m". */
+export function parseSetTimeouts(text: string): Record<string, number> {
+  const timeouts: Record<string, number> = {}
+  for (const [, name = '', time = ''] of text.matchAll(/^\tset (\S+) \{\n(?:\t\t.*\n)*?\t\ttimeout (\S+)/gm)) {
+    const parts = [...time.matchAll(/(\d+)([dhms])/g)]
+    timeouts[name] = parts.reduce((sum, [, count, unit]) => sum + Number(count) * SECONDS_PER_UNIT[unit!]!, 0)
+  }
+  return timeouts
+}
+
 const PROTOCOLS: Readonly<Record<string, string>> = { 6: 'tcp', 17: 'udp', 132: 'sctp' }
 const named = (protocol = '') => PROTOCOLS[protocol] ?? protocol
 
