@@ -1534,6 +1534,12 @@
       const dueMs = nextTime(fields, Math.max(sinceMs, nowMs - MINUTE_MS))
       return dueMs !== undefined && dueMs <= nowMs ? dueMs : undefined
 - step: "4.12"
+  name: recurses-through-all-times
+  mistake: Follows the times by recursion, which overflows the stack when thousands were missed.
+  file: workloads/cron-job.ts
+  find: "for (let ms = nextTime(fields, fromMs); ms !== undefined && ms <= nowMs; ms = nextTime(fields, ms)) latest = ms"
+  replace: "const follow = (ms?: number): number | undefined => (ms === undefined || ms > nowMs ? undefined : (follow(nextTime(fields, ms)) ?? ms))\n    latest = follow(nextTime(fields, fromMs))"
+- step: "4.12"
   name: deadline-of-zero-is-none
   mistake: Takes a deadline of 0 seconds for no deadline.
   file: workloads/cron-job.ts
@@ -2089,6 +2095,12 @@
   file: informer-store.ts
   find: "this.#resourceVersion = list.resourceVersion"
   replace: "if (listed.size + deltas.length > 0) this.#resourceVersion = list.resourceVersion"
+- step: "4.1"
+  name: every-key-has-a-namespace
+  mistake: Builds each key from a namespace and a name, so no node is found by its name.
+  file: informer-store.ts
+  find: "this.#objects.set(key, object)"
+  replace: "this.#objects.set(`${object.metadata.namespace}/${object.metadata.name}`, object)"
 - step: "4.1"
   name: index-scans-all-objects
   mistake: Looks at every object for each lookup.

@@ -69,6 +69,8 @@ export function controllerReference(owner: Stored<AnyObject>): OwnerReference {
 /**
  * The patches for `adopt` and `release`, as upstream sends them. Each contains the uid of the object, so the server
  * refuses it if another object has taken the name in the meantime. Given.
+ *
+ * @param resource that of the claimed objects, and not of their owner: 'pods' if the owner is a ReplicaSet
  */
 export function claimPatches<T extends AnyObject>(
   resource: ResourceName,

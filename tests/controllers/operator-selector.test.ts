@@ -4,12 +4,14 @@ import { startOperator } from '#controllers/operator.ts'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { Judge } from '#simulation/judge/judge.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { find, isComplete } from '../../labs/04-controllers/tests/operator/checks.ts'
 import { startWorld } from '../../labs/04-controllers/tests/operator/world.ts'
 
 const SHOP = 'default/shop'
 
 it('removes a label that somebody has added to the selector of the Service', async () => {
+  onlyForOurSolution(4, 'that an operator removes labels from a selector')
   const judge = Judge.ofSeed(1)
   await judge.oversee(async () => {
     const world = await startWorld(judge, startOperator)

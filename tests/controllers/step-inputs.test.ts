@@ -5,9 +5,15 @@ import { MAX_REPLICAS, REVISION, revisionAnnotations } from '#controllers/deploy
 import { packSlices } from '#controllers/endpoints/pack.ts'
 import { endpointPorts } from '#controllers/endpoints/pod-endpoint.ts'
 import { endpointSubsets } from '#controllers/endpoints/subsets.ts'
+import { reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/endpoints/reconcile.ts'
-import type { Deployment, EndpointSlice, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { createReconcileLoop } from '#controllers/given/framework/control-loop.ts'
+import { stabilized } from '#controllers/workloads/autoscaler.ts'
+import { Workqueue } from '#controllers/workqueue.ts'
+import type { Deployment, EndpointSlice, HorizontalPodAutoscaler, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { systemClock } from '#kit/contracts/clock.ts'
+import { silentLog } from '#kit/contracts/log.ts'
 import {
   controlledBy,
   deployment,
@@ -24,6 +30,7 @@ vi.mock('#controllers/deployment/revisions.ts', { spy: true })
 vi.mock('#controllers/endpoints/pack.ts', { spy: true })
 vi.mock('#controllers/endpoints/pod-endpoint.ts', { spy: true })
 vi.mock('#controllers/endpoints/subsets.ts', { spy: true })
+vi.mock('#controllers/workloads/autoscaler.ts', { spy: true })
 
 describe('a Deployment', () => {
   const strategy = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
@@ -101,4 +108,30 @@ describe('a Service', () => {
     const { actions } = reconcileEndpointSlices({ service: web, pods: [], slices: [placeholder] })
     expect(actions).toMatchObject([{ do: 'delete', name: 'web-a' }])
   })
+})
+
+it('the time of a workqueue goes on from where it was when the clock is set back', async () => {
+  const take = vi.spyOn(Workqueue.prototype, 'take').mockReturnValue(undefined)
+  let nowMs = 0
+  const clock = { ...systemClock, now: () => nowMs }
+  const loop = createReconcileLoop({ name: 'test', reconcile: async () => {}, clock, log: silentLog })
+  loop.start()
+  for (nowMs of [5_000, 1_000, 1_500]) loop.enqueue('a')
+  await loop.stop()
+  expect(take.mock.calls.flat()).toEqual([0, 5_000, 5_000, 5_500])
+})
+
+it('an autoscaler shows no proposal that is at the very edge of its window', () => {
+  const spec = { minReplicas: 2, maxReplicas: 5 }
+  const proposals = [300_000, 299_999].map((ageMs) => ({ atMs: NOW_MS - ageMs, replicas: 3 }))
+  reconcileAutoscaler({
+    autoscaler: stored('HorizontalPodAutoscaler', 'web', { spec }) as Stored<HorizontalPodAutoscaler>,
+    scale: { resource: 'deployments', object: { spec: { replicas: 1 } } },
+    pods: [],
+    usage: new Map(),
+    proposals,
+    events: [],
+    nowMs: NOW_MS,
+  })
+  expect(vi.mocked(stabilized).mock.lastCall?.[1]).toEqual(proposals.slice(1))
 })

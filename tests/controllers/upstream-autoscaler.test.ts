@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { measure } from '#controllers/given/autoscaler/measure.ts'
 import { type AutoscalerWorld, reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
 import type { HorizontalPodAutoscaler, Pod, Stored } from '#kit/api/objects.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const ago = (seconds: number) => new Date(-seconds * 1000).toISOString()
 const named = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: ago(3600) })
@@ -71,11 +72,17 @@ it.each<[string, number, UsedPod[], Settings]>([
   ['6 replicas, of which 4 exist', 4, pods(4, 440), { ...SHRINKS_AT_ONCE, replicas: 6 }],
   ['2 pods at the target, and 2 busy new ones', 4, [...pods(2, 500), ...pods(2, 1500, JUST_READY)], {}],
   ['2 busy pods, and 1 that starts', 4, [...pods(2, 840), ...pods(1, 0, STARTING)], {}],
-  ['6 pods at 58.6 percent', 7, pods(6, 586), {}],
-  ['2 pods at 75.5 percent', 3, pods(2, 755), {}],
 ])('%s: %i replicas', (_, expected, all, settings) => {
   const change = reconcileAutoscaler(worldOf(all, settings)).event?.change ?? 0
   expect((settings.replicas ?? all.length) + change).toBe(expected)
+})
+
+it.each<[string, number, UsedPod[]]>([
+  ['6 pods at 58.6 percent', 7, pods(6, 586)],
+  ['2 pods at 75.5 percent', 3, pods(2, 755)],
+])('%s: %i replicas', (_, expected, all) => {
+  onlyForOurSolution(4, 'that the usage is rounded down to a whole percent')
+  expect(all.length + (reconcileAutoscaler(worldOf(all)).event?.change ?? 0)).toBe(expected)
 })
 
 it('needs a request in every container', () => {

@@ -1,11 +1,16 @@
-/** Edges at which the tests of a step accept two answers. The solution gives that of Kubernetes. */
-import { expect, it } from 'vitest'
+/** Edges at which the tests of a step accept two answers. The solution gives that of Kubernetes, or a safer one. */
+import { beforeEach, expect, it } from 'vitest'
 import { resolveFenceposts } from '#controllers/deployment/fenceposts.ts'
 import { obsoleteReplicaSets } from '#controllers/deployment/history.ts'
+import { oldReplicaSetSizes } from '#controllers/deployment/rolling-update.ts'
 import { proposedReplicas } from '#controllers/workloads/autoscaler.ts'
 import { latestDue } from '#controllers/workloads/cron-job.ts'
-import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { type CronFields, parseSchedule } from '#kit/cron/schedule.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
+import { deployment, replicaSet } from '../../labs/04-controllers/tests/support/objects.ts'
+
+beforeEach(() => onlyForOurSolution(4, 'one of the two answers at this edge'))
 
 it('drops a time that is exactly at the deadline (mostRecentScheduleTime)', () => {
   const { fields } = parseSchedule('0 * * * *', 'UTC') as { fields: CronFields }
@@ -29,7 +34,16 @@ it('does not count a ReplicaSet that is being deleted for the history limit (cle
       metadata: { annotations: { 'deployment.kubernetes.io/revision': String(number) }, deletionTimestamp },
       spec: { replicas: 0 },
     }) as unknown as Stored<ReplicaSet>
-  const deployment = { spec: { revisionHistoryLimit: 1 } } as Stored<Deployment>
+  const web = deployment({ revisionHistoryLimit: 1 })
   const oldReplicaSets = [revision(1), revision(2), revision(3, '2026-01-01T00:00:00Z')]
-  expect(obsoleteReplicaSets({ deployment, oldReplicaSets })).toEqual([revision(1)])
+  expect(obsoleteReplicaSets({ deployment: web, oldReplicaSets })).toEqual([revision(1)])
+})
+
+it('counts on no more new pods than the new ReplicaSet asks for, even if its status lags', () => {
+  const rollout = {
+    deployment: deployment({ replicas: 4, strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } }),
+    newReplicaSet: replicaSet('new', 2, { status: { replicas: 4, availableReplicas: 4 } }),
+    oldReplicaSets: [replicaSet('old', 3, { status: { replicas: 3, availableReplicas: 3 } })],
+  }
+  expect(oldReplicaSetSizes(rollout)).toEqual({ old: 2 })
 })

@@ -78,6 +78,11 @@ export function together(writes: readonly Write[]): Action[] {
   return writes.length === 0 ? [] : [{ do: 'together', writes }]
 }
 
+/** The same actions, with the writes of each `together` one after the other. */
+export function oneByOne(actions: readonly Action[]): Action[] {
+  return actions.flatMap((action): readonly Action[] => (action.do === 'together' ? action.writes : [action]))
+}
+
 /**
  * Says in a pod's status why it is about to be deleted: the condition DisruptionTarget. KEP-3329.
  *

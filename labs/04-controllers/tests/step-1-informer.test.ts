@@ -1,14 +1,14 @@
 /** Step 4.1: a local cache that is right, and one delta for each change. */
 import { describe, expect } from 'vitest'
 import { type Delta, InformerStore } from '#controllers/informer-store.ts'
-import type { Pod, Stored } from '#kit/api/objects.ts'
+import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { objectKey } from '#kit/api/objects.ts'
 import type { WatchEvent } from '#kit/contracts/api-client.ts'
 import { createRandom, seeds } from '#simulators/random.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { pod } from './support/objects.ts'
+import { node, pod } from './support/objects.ts'
 
 const at = (name: string, resourceVersion: number, more: { node?: string; uid?: string } = {}): Stored<Pod> =>
   pod(name, {
@@ -185,6 +185,12 @@ describe('a list', () => {
       expect(store.get('shop/a')).toEqual(inShop)
       expect(words(store.replace(list(6, at('a', 1))))).toEqual(['deleted a@2'])
       expect(store.get('default/a')).toEqual(at('a', 1))
+      noteRule('The key of an object without a namespace is its name alone (objectKey).')
+      noteInput('a list with the node n1, and then ADDED n2')
+      const nodes = new InformerStore<Node>()
+      nodes.replace({ resourceVersion: '1', items: [node('n1', 'True')] })
+      nodes.apply({ type: 'ADDED', object: node('n2', 'True', { metadata: { resourceVersion: '2' } }) })
+      expect(['n1', 'n2'].map((name) => nodes.get(name)?.metadata.name)).toEqual(['n1', 'n2'])
     },
   )
 })

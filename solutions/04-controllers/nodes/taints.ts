@@ -42,7 +42,8 @@ export function isOurs({ key, effect }: Taint): boolean {
 
 /**
  * All taints of the node after this check, or undefined if there is nothing to write. The controller checks every few
- * seconds, and remembers nothing for you. Each key in `conditionKeys` is one problem that the node has now.
+ * seconds and after each change of a node, and remembers nothing for you. Each key in `conditionKeys` is one problem
+ * that the node has now.
  *
  * - While a problem lasts, no new pods come to the node. When the problem is over, the taints for that problem are
  *   removed.

@@ -6,6 +6,7 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createMemoryClient, type MemorySend } from '#simulators/memory-client.ts'
 import { VirtualClock } from '#simulators/virtual-clock.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { startHandler } from '#tests/apiserver/testing/handler-in-memory.ts'
 import { startStandInNodes } from '../../controllers/testing/stand-in-nodes.ts'
 import { type Group, readGroups, type Write } from './scenario-files.ts'
@@ -28,6 +29,9 @@ export const titled = (chosen: readonly Group[]) => chosen.map((group) => ({ nam
 /** Fails unless our controllers make the recorded writes. With UPDATE=1, it puts the new writes into the group instead. */
 export async function replay(group: Group): Promise<void> {
   const { startMs, options, scenarios } = group
+  if (scenarios.some(({ writes }) => writes.some(({ request }) => SHOWS_A_CHOICE.test(request)))) {
+    onlyForOurSolution(4, 'a certain hash of a template, or which of two EndpointSlices stays')
+  }
   const recorder = new WriteRecorder()
   const clock = new VirtualClock(startMs)
   // In a simulated cluster, delays, roles and namespaces would cause other writes.
@@ -57,6 +61,9 @@ export async function replay(group: Group): Promise<void> {
     server.stop()
   }
 }
+
+/** Steps 4.4 and 4.7 leave open which names these objects get, and which ones stay. */
+const SHOWS_A_CHOICE = /\/(deployments|daemonsets|statefulsets)\/|^DELETE .*\/endpointslices\//
 
 const OPTIONS = {
   nodeMonitorPeriodMs: 1_000,

@@ -32,6 +32,7 @@ export interface ControlLoopOptions {
 
 export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoopOptions) {
   const queue = new Workqueue()
+  const now = steadyTimeOf(clock)
   const inFlight = new Set<Promise<void>>()
   let state: 'waiting' | 'running' | 'stopped' = 'waiting'
   let timer: Timer | undefined
@@ -54,7 +55,7 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
 
   function pump(): void {
     while (state === 'running' && inFlight.size < WORKERS) {
-      const key = queue.take(clock.now())
+      const key = queue.take(now())
       if (key === undefined) break
       const work = process(key).finally(() => {
         inFlight.delete(work)
@@ -66,7 +67,7 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
     const dueMs = queue.nextDueMs()
     // While all workers are busy, the next one that ends continues.
     if (state === 'running' && dueMs !== undefined && inFlight.size < WORKERS) {
-      const waitMs = Math.min(Math.max(0, dueMs - clock.now()), LONGEST_TIMER_MS)
+      const waitMs = Math.min(Math.max(0, dueMs - now()), LONGEST_TIMER_MS)
       timer = clock.setTimer(waitMs, () => guard(pump))
     }
   }
@@ -75,10 +76,10 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
     try {
       const againAfterMs = await reconcile(key)
       queue.forget(key)
-      if (typeof againAfterMs === 'number') queue.addAfter(key, clock.now(), againAfterMs)
+      if (typeof againAfterMs === 'number') queue.addAfter(key, now(), againAfterMs)
     } catch (error) {
       report(key, error)
-      guard(() => queue.addRateLimited(key, clock.now()))
+      guard(() => queue.addRateLimited(key, now()))
     } finally {
       guard(() => queue.done(key))
     }
@@ -92,7 +93,7 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
       }),
     enqueueAfter: (key: string, delayMs: number) =>
       guard(() => {
-        queue.addAfter(key, clock.now(), delayMs)
+        queue.addAfter(key, now(), delayMs)
         pump()
       }),
     /** Starts to take keys. Keys that were added before have waited. */
@@ -107,6 +108,18 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
       timer?.cancel()
       await Promise.allSettled(inFlight)
     },
+  }
+}
+
+/** The queue and its rate limiter may rely on a time that never falls, although a machine's clock can be set back. */
+function steadyTimeOf(clock: Clock): () => number {
+  let lastMs = Number.NEGATIVE_INFINITY
+  let setBackMs = 0
+  return () => {
+    const nowMs = clock.now()
+    setBackMs += Math.max(0, lastMs - nowMs)
+    lastMs = nowMs
+    return nowMs + setBackMs
   }
 }
 

@@ -11,6 +11,7 @@ import { type OwnerReference, objectKey } from '#kit/api/objects.ts'
 import { apiVersionOf, resources } from '#kit/api/resources.ts'
 import type { Action, Decision, NoteAction, ResourceName } from '#kit/contracts/controllers.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
+import { oneByOne } from '../writes.ts'
 import { COLLECTED, itemKey, OwnerGraph } from './graph.ts'
 
 /** The time after which to look again at an object whose owner has an unknown kind. */
@@ -34,7 +35,8 @@ export function startGarbageCollector(context: ControllerContext): Controller {
     if (!world) return LATER
     // A dependent that is found later would be deleted: its owner is gone.
     if (isOrphaning(live) && graph.unread.length > 0) throw new Error(`cannot list ${graph.unread.join(', ')} yet`)
-    const actions = withoutCircle(world, reconcileGarbage(world).actions)
+    // Step 4.8 may send its writes together, and is promised that they are carried out in order.
+    const actions = withoutCircle(world, oneByOne(reconcileGarbage(world).actions))
     return { actions: actions.map((action) => withoutStrategicMerge(action, graph)) }
   }
   const controller = createController(context, 'garbage-collector-controller', needs, collect, (name) =>

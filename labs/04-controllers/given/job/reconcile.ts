@@ -43,7 +43,8 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
   const active = claims.claimed.filter(isActive)
   const done = completedIndexes(job, claims.claimed)
   const { succeeded, failed } = totals(job, claims.claimed, done)
-  const wanted = podsWanted(job, active.length, succeeded)
+  // Step 4.11 need not expect more successes than completions, for which it may answer with a negative number.
+  const wanted = Math.max(0, podsWanted(job, active.length, succeeded))
   const counts = { active: Math.min(active.length, wanted), succeeded, failed }
   const failedOnes = failedIndexes(job, claims.claimed)
   // The deadline of a Job that is resumed counts from now.

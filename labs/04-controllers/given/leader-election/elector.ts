@@ -67,12 +67,12 @@ export function runAsLeader(options: ElectorOptions): RunningComponent {
   }
 
   /** If the server does not answer in time, this process must not continue as the leader. */
-  function inTime(attempt: Promise<boolean>): Promise<boolean> {
+  function inTime(attempt: Promise<boolean>, limitMs: number): Promise<boolean> {
     let giveUp = () => {}
     const limit = new Promise<never>((_, reject) => {
-      giveUp = () => reject(new Error(`no answer within ${RENEW_DEADLINE_MS} ms`))
+      giveUp = () => reject(new Error(`no answer within ${limitMs} ms`))
     })
-    const timer = clock.setTimer(RENEW_DEADLINE_MS, giveUp)
+    const timer = clock.setTimer(limitMs, giveUp)
     stopping.signal.addEventListener('abort', giveUp)
     return Promise.race([attempt, limit]).finally(() => {
       timer.cancel()
@@ -82,11 +82,14 @@ export function runAsLeader(options: ElectorOptions): RunningComponent {
 
   async function run(): Promise<void> {
     let heldUntilMs = Number.NEGATIVE_INFINITY
+    /** A leader stops `RENEW_DEADLINE_MS` after its last renewal, as step 4.10 promises, so no wait may last longer. */
+    const untilDeadline = (ms: number) => (work ? Math.min(ms, Math.max(0, heldUntilMs - clock.now())) : ms)
     while (!stopping.signal.aborted) {
       const triedAtMs = clock.now()
+      const limitMs = untilDeadline(RENEW_DEADLINE_MS)
       try {
-        if (await inTime(tryToHold())) heldUntilMs = triedAtMs + RENEW_DEADLINE_MS
-        else heldUntilMs = Number.NEGATIVE_INFINITY
+        const isHeld = limitMs > 0 && (await inTime(tryToHold(), limitMs))
+        heldUntilMs = isHeld ? triedAtMs + RENEW_DEADLINE_MS : Number.NEGATIVE_INFINITY
       } catch (error) {
         if (isNotImplemented(error)) throw error
         logIfBug(log, 'leader election', error)
@@ -102,7 +105,7 @@ export function runAsLeader(options: ElectorOptions): RunningComponent {
         log.warn(`${identity} lost the lease ${component}`)
         await stopWork()
       }
-      await pause(clock, RETRY_PERIOD_MS, stopping.signal)
+      await pause(clock, untilDeadline(RETRY_PERIOD_MS), stopping.signal)
     }
   }
 

@@ -15,7 +15,7 @@ import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { customResources } from '../framework/custom-kinds.ts'
 import { discoverKinds } from '../framework/discovery.ts'
-import { writeStatus } from '../writes.ts'
+import { oneByOne, writeStatus } from '../writes.ts'
 import { type Problems, remainingStatus } from './status.ts'
 
 /** All kinds that live in namespaces. Both groups of Events are the same objects, so one is enough. */
@@ -65,7 +65,8 @@ function waitFor(
   { namespace, contents, nowMs }: NamespaceWorld,
   { actions }: Decision,
 ): Action[] {
-  const deletions = actions.filter((action) => action.do === 'delete')
+  // Step 4.8 may send its deletions together.
+  const deletions = oneByOne(actions).filter((action) => action.do === 'delete')
   const status = remainingStatus(namespace, [...contents, ...left], nowMs, problems)
   return [...deletions, ...writeStatus('namespaces', namespace, status)]
 }

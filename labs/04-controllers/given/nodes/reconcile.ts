@@ -10,6 +10,7 @@ import { evictionTimeMs } from '#controllers/nodes/eviction.ts'
 import { conditionsWhenSilent, type Heartbeat, nodeCondition, observeHeartbeat } from '#controllers/nodes/heartbeat.ts'
 import { isOurs, wantedTaints } from '#controllers/nodes/taints.ts'
 import type { Lease, Node, Pod, Stored, Taint } from '#kit/api/objects.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { Action, Decision } from '#kit/contracts/controllers.ts'
 import { isReady } from '../pods.ts'
 import { toTime } from '../times.ts'
@@ -65,7 +66,8 @@ function startsEviction({ spec }: Node, wanted: readonly Taint[] = []): boolean 
 function withoutEviction({ spec }: Node, wanted: readonly Taint[] | undefined): readonly Taint[] | undefined {
   const current = spec?.taints ?? []
   const allowed = wanted?.filter((taint) => !evicts(taint))
-  return allowed?.length === current.length && allowed.every((taint) => current.includes(taint)) ? undefined : allowed
+  // By content, because `wantedTaints` may return copies of the taints that stay.
+  return isSameJson(allowed, current) ? undefined : allowed
 }
 
 /** Pods of a node of which nothing is known: their kubelet cannot say so itself. */

@@ -9,6 +9,7 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { hasReason } from '#kit/api/status-error.ts'
+import type { Action } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import type { Executor } from '../framework/executor.ts'
@@ -45,8 +46,9 @@ export function startReplicaSetController(
       expectationsMet: expectations.met(key, nowMs),
       nowMs,
     })
+    const actions = decision.actions.map((action) => withItsResource(action, resource))
     try {
-      await performExpecting({ expectations, executor, clock: context.clock }, key, decision.actions)
+      await performExpecting({ expectations, executor, clock: context.clock }, key, actions)
     } catch (error) {
       // The failed write has kept the status from being written, so we report the failure there.
       if (!hasReason(error, 'Conflict')) await reportFailure(owner, executor, describeError(error))
@@ -94,4 +96,10 @@ export function startReplicaSetController(
     if (previousKey && previousKey !== key) controller.loop.enqueue(previousKey)
   })
   return controller
+}
+
+/** Step 4.3 accepts its writes with any `resource`, so this sends the patches to pods, and the status to the owner. */
+function withItsResource(action: Action, ofOwner: ReplicatorResource): Action {
+  if (action.do !== 'patch' && action.do !== 'update') return action
+  return { ...action, resource: action.subresource === 'status' ? ofOwner : 'pods' }
 }

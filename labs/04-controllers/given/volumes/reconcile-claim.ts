@@ -4,7 +4,7 @@
  * Source: kubernetes `pkg/controller/volume/persistentvolume/pv_controller.go` (syncClaim, bind, provisionClaim).
  */
 import { isDeepStrictEqual } from 'node:util'
-import { bindingStep, isReservedFor } from '#controllers/volumes/binding.ts'
+import { type BindingStep, bindingStep, isReservedFor } from '#controllers/volumes/binding.ts'
 import type {
   Node,
   ObjectMeta,
@@ -38,10 +38,8 @@ export function reconcileClaim(world: ClaimWorld): Action[] {
     return [updateClaim({ ...claim, spec: { ...spec, storageClassName: byDefault } })]
   }
   const isDelayed = classOf(world)?.volumeBindingMode === 'WaitForFirstConsumer'
-  const step = bindingStep(
-    claim,
-    isDelayed && !spec?.volumeName ? volumes.filter((one) => mayWait(one, world)) : volumes,
-  )
+  const candidates = isDelayed && !spec?.volumeName ? volumes.filter((one) => mayWait(one, world)) : volumes
+  const step = stepOfPair(claim, volumes) ?? bindingStep(claim, candidates)
   if ('write' in step) return bind(claim, step.volume, step.write)
   if (step.phase === 'Bound') {
     const { accessModes, capacity } = step.volume.spec ?? {}
@@ -53,6 +51,16 @@ export function reconcileClaim(world: ClaimWorld): Action[] {
     return lost.length > 0 ? [...lost, note(claim, 'Warning', 'ClaimLost', problem)] : []
   }
   return metadata.deletionTimestamp || spec?.volumeName ? [] : provision(world, isDelayed)
+}
+
+/**
+ * A claim and a volume that name each other are `Bound`, even if the volume is being deleted or has become too small,
+ * and the claim gets the annotation by which `bindingStep` is promised to recognize a lost volume.
+ */
+function stepOfPair({ spec, metadata }: Claim, volumes: readonly Volume[]): BindingStep | undefined {
+  const volume = volumes.find((one) => one.metadata.name === spec?.volumeName)
+  if (!volume || volume.spec?.claimRef?.uid !== metadata.uid) return undefined
+  return metadata.annotations?.[BIND_COMPLETED] ? { phase: 'Bound', volume } : { write: 'volumeName', volume }
 }
 
 const classOf = ({ claim, classes }: ClaimWorld) =>

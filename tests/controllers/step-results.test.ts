@@ -1,0 +1,127 @@
+/** Given code understands every result that the tests of a step accept, and not only those of our solution. */
+import { expect, it, vi } from 'vitest'
+import { reconcileGarbage } from '#controllers/garbage/collect.ts'
+import { startGarbageCollector } from '#controllers/given/garbage/controller.ts'
+import { reconcileJob } from '#controllers/given/job/reconcile.ts'
+import { startNamespaceController } from '#controllers/given/namespaces/controller.ts'
+import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
+import { startReplicaSetController } from '#controllers/given/replicaset/controller.ts'
+import { BIND_COMPLETED } from '#controllers/given/volumes/claims.ts'
+import { reconcileClaim } from '#controllers/given/volumes/reconcile-claim.ts'
+import { together } from '#controllers/given/writes.ts'
+import { reconcileNamespace } from '#controllers/namespaces/reconcile.ts'
+import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
+import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
+import { bindingStep } from '#controllers/volumes/binding.ts'
+import { podsWanted } from '#controllers/workloads/job.ts'
+import type { Job, PersistentVolume, PersistentVolumeClaim, Stored } from '#kit/api/objects.ts'
+import type { Decision, Write } from '#kit/contracts/controllers.ts'
+import { NOW_MS, node, stored, template } from '../../labs/04-controllers/tests/support/objects.ts'
+import { DEFINITIONS, widgetDefinition } from '../apiserver/testing/definitions.ts'
+import { createPartialCluster, managerOf, read, send } from '../partial-cluster.ts'
+
+vi.mock('#controllers/garbage/collect.ts', { spy: true })
+vi.mock('#controllers/namespaces/reconcile.ts', { spy: true })
+vi.mock('#controllers/nodes/taints.ts', { spy: true })
+vi.mock('#controllers/replicaset/reconcile.ts', { spy: true })
+vi.mock('#controllers/volumes/binding.ts', { spy: true })
+vi.mock('#controllers/workloads/job.ts', { spy: true })
+
+/** From now on, the function's decisions are changed on their way to its caller. */
+function changeDecisions<World>(decide: (world: World) => Decision, change: (decision: Decision) => Decision): void {
+  const spy = vi.mocked(decide)
+  const changed = (world: World): Decision => {
+    // After a reset, the spy calls the real function.
+    spy.mockReset()
+    const decision = change(decide(world))
+    spy.mockImplementation(changed)
+    return decision
+  }
+  spy.mockImplementation(changed)
+}
+
+const allTogether = (decision: Decision): Decision => ({ ...decision, actions: together(decision.actions as Write[]) })
+
+it('a ReplicaSet adopts a pod and reports it, whichever resource its writes name', async () => {
+  changeDecisions(reconcileReplicaSet, ({ actions }) => ({
+    actions: actions.map((action) => ({ ...action, resource: 'replicationControllers' })),
+  }))
+  const cluster = await createPartialCluster({ replicas: managerOf({ replicaset: startReplicaSetController }) })
+  await cluster.run(1_000)
+  const { metadata, spec } = template()
+  const pods = '/api/v1/namespaces/default/pods'
+  const sets = '/apis/apps/v1/namespaces/default/replicasets'
+  await send(cluster, 'POST', pods, { metadata: { ...metadata, name: 'orphan' }, spec })
+  await cluster.run(1_000)
+  const selector = { matchLabels: metadata.labels }
+  await send(cluster, 'POST', sets, { metadata: { name: 'web' }, spec: { selector, template: template() } })
+  await cluster.run(1_000)
+  expect(await read(cluster, `${pods}/orphan`)).toMatchObject({ metadata: { ownerReferences: [{ name: 'web' }] } })
+  expect(await read(cluster, `${sets}/web`)).toMatchObject({ status: { replicas: 1 } })
+})
+
+it('writes that are sent together orphan a custom resource, and empty a namespace that waits for one', async () => {
+  changeDecisions(reconcileGarbage, allTogether)
+  changeDecisions(reconcileNamespace, allTogether)
+  const cluster = await createPartialCluster({
+    garbage: managerOf({ garbagecollector: startGarbageCollector, namespace: startNamespaceController }),
+  })
+  const maps = '/api/v1/namespaces/shop/configmaps'
+  const widgets = '/apis/example.com/v1/namespaces/shop/widgets'
+  await send(cluster, 'POST', `/apis/${DEFINITIONS}`, widgetDefinition())
+  await send(cluster, 'POST', '/api/v1/namespaces', { metadata: { name: 'shop' } })
+  await cluster.run(2_000)
+  await send(cluster, 'POST', maps, { metadata: { name: 'other' } })
+  const { metadata } = await send(cluster, 'POST', maps, { metadata: { name: 'owner' } })
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: metadata.uid }]
+  await send(cluster, 'POST', widgets, { metadata: { name: 'a', ownerReferences, finalizers: ['example.com/held'] } })
+  await cluster.run(2_000)
+
+  await send(cluster, 'DELETE', `${maps}/owner`, { propagationPolicy: 'Orphan' })
+  await cluster.run(2_000)
+  expect(await read(cluster, `${maps}/owner`)).toBeUndefined()
+  const widget = await read(cluster, `${widgets}/a`)
+  expect([widget?.metadata?.name, widget?.metadata?.deletionTimestamp]).toEqual(['a', undefined])
+
+  await send(cluster, 'DELETE', '/api/v1/namespaces/shop')
+  await cluster.run(2_000)
+  expect(await read(cluster, `${maps}/other`)).toBeUndefined()
+})
+
+it('copies of its taints cause no write to a node that waits for its turn to be evicted', () => {
+  const taint = { key: UNREACHABLE, effect: 'NoSchedule' }
+  vi.mocked(wantedTaints).mockReturnValueOnce([{ ...taint }, { ...taint, effect: 'NoExecute' }])
+  const { actions } = reconcileNode({
+    node: node('n1', 'Unknown', { spec: { taints: [taint] } }),
+    lease: undefined,
+    pods: [],
+    heartbeat: undefined,
+    noneReady: false,
+    mayEvict: () => false,
+    nowMs: NOW_MS,
+    graceMs: 40_000,
+  })
+  expect(actions).toEqual([])
+})
+
+it('a Job with more successes than completions ends, even if it wants fewer than 0 pods', () => {
+  vi.mocked(podsWanted).mockReturnValueOnce(-1)
+  const job = stored('Job', 'once', { spec: { completions: 1, template: template() }, status: { succeeded: 2 } })
+  const { actions } = reconcileJob({ job: job as Stored<Job>, pods: [], backoffMs: 0, nowMs: NOW_MS })
+  expect(JSON.stringify(actions)).toContain('CompletionsReached')
+})
+
+it('a claim and a volume that name each other get the annotation, and stay bound', () => {
+  const reference = { spec: { claimRef: { uid: 'uid-data' } }, status: { phase: 'Bound' } }
+  const volume = stored('PersistentVolume', 'disk', reference) as Stored<PersistentVolume>
+  const actionsWith = (annotations: object) => {
+    const claim = stored('PersistentVolumeClaim', 'data', { spec: { volumeName: 'disk' } }, { annotations })
+    const world = { volumes: [volume], classes: [], selectedNode: undefined }
+    return reconcileClaim({ ...world, claim: claim as Stored<PersistentVolumeClaim> })
+  }
+  const annotations = { [BIND_COMPLETED]: 'yes' }
+  vi.mocked(bindingStep).mockReturnValue({ phase: 'Bound', volume })
+  expect(actionsWith({})).toMatchObject([{ object: { metadata: { annotations } } }])
+  vi.mocked(bindingStep).mockReturnValue({ phase: 'Lost' })
+  expect(actionsWith(annotations)).toMatchObject([{ object: { status: { phase: 'Bound' } } }])
+})
