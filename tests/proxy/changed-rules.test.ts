@@ -110,11 +110,11 @@ it('many new chains are written in groups, before the rules that lead to them', 
   const names = Array.from({ length: 5_001 }, (_, i) => `KUBE-SEP-${i}`)
   const chains = {
     'KUBE-SVC-A': names.map((name) => `-j ${name}`),
-    ...Object.fromEntries(names.map((name) => [name, []])),
+    ...Object.fromEntries(names.map((name) => [name, ['-j RETURN']])),
   }
   const wanted = { nat: { ...chains, OUTPUT: ['-j KUBE-SVC-A'] }, filter: {} }
   const texts = textsBetween(NO_RULES, wanted)
-  expect(texts).toHaveLength(4)
+  expect(texts).toHaveLength(5)
   expect(texts.at(-1)).toBe('*nat\n-A OUTPUT -j KUBE-SVC-A\nCOMMIT\n')
   expect(texts.reduce(restoreInto, NO_RULES).nat).toMatchObject(wanted.nat)
 
