@@ -4,8 +4,7 @@ import { neededTools } from './needed-tools.ts'
 it.each([
   ['kit/core/api/quantity.test.ts', []],
   ['tests/released/later-day.wire.test.ts', ['faketime']],
-  // This one gives its tools to a helper.
-  ['tests/guides/lab-1.docker.test.ts', ['docker', 'busybox', 'etcdctl']],
+  ['tests/guides/labs.docker.test.ts', ['docker', 'busybox', 'etcdctl']],
 ])('finds the tools of %s', (file, tools) => {
   expect(neededTools([file], ['docker', 'busybox', 'etcdctl', 'chromium', 'faketime'])).toEqual(tools)
 })

@@ -1,13 +1,17 @@
 /**
  * The gate for the commands that texts show. In a new terminal, a learner's kubectl may talk to a cluster at work. So a
- * command that deletes, drains, cordons or taints names a context of the kit, or only objects with our names.
+ * command that deletes, drains, cordons or taints names a context of the kit, or only objects with our names. The pages
+ * of the labs and of the manual also follow the rules of `cluster-problems.ts`.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { inSuggestedOrder } from '#course/core.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { type StepRights, stepProblems, wrongClusterProblems } from './cluster-problems.ts'
 import { packedFiles } from './packed-files.ts'
 
 /** Our texts create these objects. Names such as web, shop and node-1 do not belong here: other clusters have them. */
@@ -41,6 +45,11 @@ const ECHOES = [
   'kit/pages/home/page/living-cluster.ts',
   'cli/finale/experiments.ts',
 ]
+
+/** Its participants have only a browser, whose terminal reaches no real cluster. */
+const FOR_BROWSER = 'docs/workshop.md'
+/** Step 2.4 asks about an image's name in a dry run, and step 5.12 shows a pull that fails. */
+const MISSING_IMAGES: Readonly<Record<string, string>> = { '2.4': 'registry:5000/web', '5.12': 'nosuch:1' }
 
 function commandsIn(text: string): string[] {
   const withWholeSpans = text.replace(/`kubectl[^`]*`/g, (span) => span.replace(/\n\s*/g, ' '))
@@ -81,7 +90,22 @@ function shownTexts(): [place: string, text: string][] {
   return [...files, ...incidents]
 }
 
-const shown = shownTexts().flatMap(([place, text]) => commandsIn(text).map((command) => ({ place, command })))
+/** By the path of each step's guide. */
+function rightsOfSteps(): Map<string | undefined, StepRights> {
+  const rights = new Map<string | undefined, StepRights>()
+  const labsSoFar: number[] = []
+  for (const lab of inSuggestedOrder(readCatalog())) {
+    labsSoFar.push(lab.number)
+    for (const { id, guide } of lab.steps) {
+      const startsWithLabs = id === lab.core.steps[0] ? [...labsSoFar] : undefined
+      rights.set(guide, { startsWithLabs, missingImage: MISSING_IMAGES[id] })
+    }
+  }
+  return rights
+}
+
+const texts = shownTexts()
+const shown = texts.flatMap(([place, text]) => commandsIn(text).map((command) => ({ place, command })))
 const placesOf = (isWrong: (command: string) => boolean) =>
   shown.filter(({ command }) => isWrong(command)).map(({ place, command }) => `${place}: ${command.trim()}`)
 
@@ -93,6 +117,22 @@ it('reads guides, lessons, demos, examples, docs, messages and debriefs', () => 
 
 it('shows no command that can harm another cluster (if not: add --context=brain-and-muscle-default)', () => {
   expect(placesOf(canHarm)).toEqual([])
+})
+
+it('names the cluster of each command that writes, in the labs and in the manual', () => {
+  const pages = texts.filter(([path]) => /^(labs|docs)\/.*\.md$/.test(path) && path !== FOR_BROWSER)
+  expect(pages.map(([path]) => path)).toEqual(expect.arrayContaining(['labs/epilogue.md', 'docs/teaching.md']))
+  expect(pages.flatMap(([path, text]) => wrongClusterProblems(text).map((each) => `${path}: ${each}`))).toEqual([])
+})
+
+it("shows only commands in the steps' guides that suit the learner's running cluster", () => {
+  const rights = rightsOfSteps()
+  const guides = texts.filter(([path]) => /^labs\/[^/]+\/guide\/.*\.md$/.test(path))
+  expect(guides.map(([path]) => path)).toEqual(expect.arrayContaining([...rights.keys()]))
+  const problems = guides.flatMap(([path, text]) =>
+    stepProblems(text, rights.get(path)).map((each) => `${path}: ${each}`),
+  )
+  expect(problems).toEqual([])
 })
 
 it('asks for the Events where it describes several pods or ReplicaSets', () => {
@@ -114,4 +154,64 @@ it.each([
   'kubectl get nodes --context=incident; kubectl taint nodes --all a=b:NoSchedule',
 ])('refuses %j', (text) => {
   expect(commandsIn(text).filter(canHarm)).toHaveLength(1)
+})
+
+const DEFAULT = 'export KUBECONFIG=.cluster/default/kubeconfig'
+const BOOK = 'export KUBECONFIG=.cluster/book/kubeconfig'
+const block = (...commands: string[]) => ['```sh', ...commands, '```\n'].join('\n')
+
+it.each([
+  block('kubectl apply -f shop.yaml'),
+  block('kubectl -n shop rollout restart deployment shop'),
+  block('kubectl delete pod web --context=brain-and-muscle-default'),
+  block('OLD=$(kubectl create configmap a -o yaml)'),
+  block('kubectl create configmap a --dry-run=client -o yaml | kubectl apply -f -'),
+  block('kubectl get pods', DEFAULT, 'kubectl scale deployment shop --replicas=2'),
+  block(DEFAULT) + block('kubectl label pod web a=b'),
+  block('export KUBECONFIG=~/.kube/config', 'kubectl label pod web a=b'),
+  block(DEFAULT, 'unset KUBECONFIG', 'kubectl label pod web a=b'),
+  block(DEFAULT, 'kubectl delete pod web --context=brain-and-muscle-book'),
+  block(BOOK, 'npm run cluster -- stop node-2', 'kubectl get nodes'),
+  block(BOOK, 'kubectl get nodes', 'docker exec bm-default-node-1 iptables-save'),
+  block(DEFAULT, 'npm start -- --small --detach', 'kubectl get nodes'),
+  block('npm run cluster -- kill kubelet-node-1', 'kubectl get pods'),
+  '1. Then:\n\n   ```\n   kubectl \\\n     run web\n   ```\n',
+  'Run `kubectl apply -f web.yaml`.',
+  'Run `kubectl scale\ndeployment/web --replicas=2`.',
+  'Run `kubectl --context=brain-and-muscle-small cordon node-1`.',
+])('finds that this may reach the wrong cluster: %j', (page) => {
+  expect(wrongClusterProblems(page)).toHaveLength(1)
+})
+
+it.each([
+  block('npm start -- --name book --detach', BOOK, 'kubectl run web', 'docker exec bm-book-node-1 ip route'),
+  block('kubectl get pods', 'kubectl rollout status deployment shop', 'kubectl run web --dry-run=server'),
+  '```console\n$ kubectl apply -f shop.yaml\n```\n',
+  `In a cluster outside the kit, type:\n\n${block('kubectl apply -f shop.yaml')}`,
+  'What do `kubectl delete pod --force`, `kubectl set image` and `kubectl rollout undo` do?',
+])('accepts %j', (page) => {
+  expect(wrongClusterProblems(page)).toEqual([])
+})
+
+it.each([
+  block('npm start -- --mine 4 --nodes 3'),
+  block('npm start -- --small 3,5'),
+  block('npm start -- --name other'),
+  block('npm run cluster -- down'),
+  'Try it with `npm start -- --mine 4`.',
+  block('npm start -- --name book --runtime fake'),
+  block('kubectl create deployment web --image=web'),
+  block('kubectl run web --image brain-and-muscle/shop:9'),
+  block('kubectl set image deployment web web=web:2'),
+  block(`kubectl patch pod web -p '{"spec":{"containers":[{"name":"web","image":"nginx"}]}}'`),
+])('finds that this fails beside a running cluster with real containers: %j', (page) => {
+  expect(stepProblems(page)).toHaveLength(1)
+})
+
+it('allows a lab one start, which keeps the earlier labs running', () => {
+  const problemsOf = (page: string) => stepProblems(page, { startsWithLabs: [3, 4] })
+  expect(problemsOf(block('npm start -- --mine all --watch'))).toEqual([])
+  expect(problemsOf(`${block('npm start -- --mine 4 --watch')}\nWith earlier labs: \`--mine 3,4\`.`)).toEqual([])
+  expect(problemsOf(block('npm start -- --mine 4 --watch'))).toHaveLength(1)
+  expect(problemsOf(block('npm start -- --mine all', 'npm start -- --mine all'))).toHaveLength(1)
 })

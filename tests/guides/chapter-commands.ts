@@ -3,24 +3,22 @@
  * unless the test gives a pattern for it, because it prints something like an address or a time. Then both the real
  * output and the chapter's must match that pattern.
  */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { readTranscript } from '#course/guides/transcript.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
 import { withoutDeletionNamespace } from '#tests/apiserver/testing/kubectl.ts'
-import { ANSWER_WITHIN_MS, createTerminal } from './guide-commands.ts'
+import { createKitFolder } from '#tests/testing/kit-folder.ts'
+import { ANSWER_WITHIN_MS, createSecondTerminal, ownName } from './second-terminal.ts'
 
 /** By a part of the command. If several commands contain that part, each has its own pattern, in their order. */
 export type Patterns = Readonly<Record<string, RegExp | readonly RegExp[]>>
 
-const CLUSTER = `chapter-${process.pid}`
-/** With one member, no election can cost a request. */
-const START = 'npm start -- --etcd-members 1'
 /** A reader would repeat these until the answer is there. */
 const MAY_REPEAT = /^(kubectl (get|describe|wait|logs|exec|auth)|docker (ps|top|run|exec)) /
-const ASSIGNMENT = /^(\w+)=/
+const ASSIGNMENT = /^\w+=/
 
 /** With these commands, an experiment depends on no earlier one, and leaves the reader's own cluster alone. */
 const FRESH_CLUSTER = `npm run cluster -- down --name book --delete-data
@@ -43,23 +41,26 @@ export async function typeChapter(source: string, patterns: Patterns): Promise<s
 
 /** Starts an empty cluster. Each pattern that a command uses is removed from `unused`. */
 async function typeExperiment(markdown: string, unused: UnusedPatterns): Promise<string> {
-  const terminal = createTerminal(CLUSTER)
-  const variables: Record<string, string> = {}
+  const folder = createKitFolder()
+  for (const name of readdirSync(repositoryRoot)) {
+    if (!name.startsWith('.') && name !== 'node_modules')
+      symlinkSync(join(repositoryRoot, name), join(folder.path, name))
+  }
+  const terminal = await createSecondTerminal(folder.path)
   const outputs: string[] = []
   try {
-    await terminal.start(START)
+    // With one member, no election can cost a request.
+    await terminal.type([FRESH_CLUSTER.trim().replace('--detach', '--etcd-members 1 --detach')])
     for (const { command, shown } of commandsIn(markdown)) {
-      const variable = ASSIGNMENT.exec(command)?.[1]
-      if (variable !== undefined) {
-        variables[variable] = await terminal.outputOf(`${command}; printf %s "$${variable}"`, variables)
-        expect(variables[variable], command).not.toBe('')
+      if (ASSIGNMENT.test(command)) {
+        await terminal.assign(command)
         continue
       }
       const at = unused.findIndex(({ part }) => command.includes(part))
       const pattern = at === -1 ? undefined : unused.splice(at, 1)[0]!.pattern
       if (pattern) expect(shown, `the chapter's output of ${command}`).toMatch(pattern)
       const typeAndCompare = async () => {
-        const output = normalized(await terminal.outputOf(command, variables))
+        const output = normalized((await terminal.run(command)).output)
         if (pattern) expect(output, command).toMatch(pattern)
         else expect(output, command).toBe(shown)
         outputs.push(output)
@@ -68,7 +69,10 @@ async function typeExperiment(markdown: string, unused: UnusedPatterns): Promise
     }
     return outputs.join('\n')
   } finally {
-    await terminal.close()
+    await terminal.leavePage().finally(() => {
+      terminal.close()
+      folder.remove()
+    })
   }
 }
 
@@ -79,5 +83,5 @@ function commandsIn(markdown: string): { command: string; shown: string }[] {
 }
 
 function normalized(output: string): string {
-  return withoutDeletionNamespace(output).replaceAll(CLUSTER, 'book').replace(/ +$/gm, '').trimEnd()
+  return withoutDeletionNamespace(output).replaceAll(ownName('book'), 'book').replace(/ +$/gm, '').trimEnd()
 }

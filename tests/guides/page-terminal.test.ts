@@ -10,6 +10,7 @@ import { readCatalog } from '#course/catalog.ts'
 import { type LabPage, readLabPages } from '#course/guides/guide-files.ts'
 import { REGISTRY } from '#course/registry.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { forPage } from '#pages/markdown/runnable-blocks.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
@@ -23,6 +24,7 @@ const INTENDED: Readonly<Record<string, RegExp>> = {
   '2.5 Predict': /does not match template/,
   '2.8 Predict': /may not be specified when strategy/,
   '2.11 Predict': /attempting to grant RBAC permissions/,
+  '2.15 Check your work': /conflict/,
   '2.16 Check your work': /would violate the pod's disruption budget/,
   '2.18 Check your work': /failed calling webhook/,
   '4.13 Predict': /cannot delete DaemonSet-managed Pods/,
@@ -87,6 +89,6 @@ function blocksOf({ id, markdown }: LabPage): { step: string; script: string }[]
     .filter(([, language, text]) => /^(sh)?$/.test(language!) && text!.includes('kubectl '))
     .map(({ 2: text, index }) => ({
       step: `${id} ${markdown.slice(0, index).split('\n## ').at(-1)!.split(/[\n:]/)[0]}`,
-      script: scriptOf(text!),
+      script: scriptOf(forPage(text!)),
     }))
 }

@@ -1,8 +1,14 @@
 /** What the guides promise that their commands print. It must hold on a real cluster, and in the terminal of a page. */
-import type { Outputs } from './guide-commands.ts'
+import type { Promised } from './second-terminal.ts'
+
+/** By step and section: `{ '5.4 Predict': { 'kubectl get pod': /CrashLoop/ } }`. */
+export type Outputs = Readonly<Record<string, Promised['shows']>>
 
 /** A scenario checks itself. When it fails, it says so before it names the page. */
 const played = /This ran the solution\.\n\nOpen this page/
+
+const threeEndpoints = /^web\S* +IPv4 +8080 +[\d.]+,[\d.]+,[\d.]+ /m
+const threePods = /^NAME.*\n(web-.* Running .*\n){3}$/
 
 /** By the number of the lab. */
 export const PROMISED_OUTPUTS = {
@@ -20,12 +26,13 @@ export const PROMISED_OUTPUTS = {
       'etcdctl endpoint status': /\| +true \|/,
       'etcdctl watch': /^PUT\nhello\nworld\n$/,
     },
-    '1.9 Experiment': { 'kubectl get deployment': /shop +3\/3/, sort: /was killed.*is leader in term/s },
+    '1-experiment': { 'kubectl get deployment': /shop +3\/3/, sort: /was killed.*is leader in term/s },
     '1.10 Check your work': { 'etcdctl get lock': /^$/ },
     '1.11 Predict': { 'npm run trace': played },
     '1.12 Predict': { 'npm run trace': played },
     '1.12 Check your work': { 'LAB_MINE=1 npx vitest': /Test Files +1 passed \(1\)(?!.*Errors)/s },
     '1.13 Predict': { 'etcdctl put': /deadline exceeded|timed out/ },
+    '1.14 Check your work': { 'kubectl get pods': [threePods, threePods] },
   },
   2: {
     '2.1 Predict': { 'kubectl get pods --as=anna --watch': /cannot watch resource "pods"/ },
@@ -36,7 +43,7 @@ export const PROMISED_OUTPUTS = {
     '2.7 Predict': { 'kubectl get pods -l app=shop': /DELETED +web/ },
     '2.8 Predict': { 'kubectl patch': /may not be specified/ },
     '2.9 Predict': { 'kubectl get pod lost': /Terminating/ },
-    '2.9 Experiment': {
+    '2-experiment': {
       'kubectl get pod shop --watch': / 20 +Running.* 0 +Succeeded/s,
       'kubectl get pod shop': /Completed/,
     },
@@ -55,9 +62,16 @@ export const PROMISED_OUTPUTS = {
     '2.14 Predict': { 'kubectl get configmap': /colour.*manager: kubectl-create/s },
     '2.14 Check your work': { 'kubectl get deployment': /subresource: scale/ },
     '2.15 Predict': { 'kubectl get deployment web': /4\/4/, 'kubectl get deployment shop': / 1\/1/ },
-    '2.16 Check your work': { 'kubectl describe replicaset': /exceeded quota/, 'kubectl drain': /drained/ },
+    '2.15 Check your work': {
+      'kubectl apply': [/applied/, /conflict with "kubectl" with subresource "scale"/, /^(.*applied\n){2}$/],
+    },
+    '2.16 Check your work': {
+      'kubectl describe replicaset': /exceeded quota/,
+      'kubectl drain': /would violate the pod's disruption budget.*drained/s,
+    },
     '2.17 Check your work': { 'kubectl get backups': /keep: 7/ },
     '2.18 Check your work': { 'kubectl create configmap asked': /failed calling webhook/ },
+    '2.19 Check your work': { 'kubectl get pods': /Terminating/ },
   },
   3: {
     '3.2 Predict': { 'npx tsx': /cpu: 2000, memory: 2147483648/ },
@@ -66,13 +80,14 @@ export const PROMISED_OUTPUTS = {
     '3.5 Predict': { 'kubectl get nodes': /node-1.*node-2/s },
     '3.5 Check your work': { 'npm run cluster': /NodeAffinity/, 'kubectl get pod fast': /node-2/ },
     '3.6 Predict': { 'npm run cluster': /NodeResourcesFit/ },
-    '3.7 Experiment': {
+    '3-experiment': {
       'kubectl get events': /2 node\(s\) were unschedulable/,
       'kubectl get pods': /^(?=(.*node-1){3})(.*node-2){2}/s,
     },
     '3.8 Predict': { 'kubectl get pods': /(near-.*Running.*\n){10}/ },
     '3.10 Check your work': { 'kubectl get events': /Preempted by pod/ },
     '3.12 Check your work': { 'npm run cluster': /OwnPlugin/ },
+    '3.13 Check your work': { 'kubectl get pods': [threePods, /(web-.* Running .*\n){6}/] },
   },
   4: {
     '4.1 Predict': { 'kubectl get --raw': /BOOKMARK/ },
@@ -83,7 +98,7 @@ export const PROMISED_OUTPUTS = {
       'kubectl rollout history': /^REVISION.*\n2 .*\n3 .*\n+$/m,
     },
     '4.5 Predict': { 'kubectl get replicasets': /(?=.* 8 +8 +8 )(?=.* 5 +5 +0 )/s },
-    '4.6 Experiment': {
+    '4-experiment': {
       'kubectl describe node': /unreachable:NoExecute/,
       'kubectl get deployment': /shop +[12]\/3/,
       'kubectl get pods': /1\/1 +Terminating/,
@@ -102,7 +117,7 @@ export const PROMISED_OUTPUTS = {
     '4.12 Check your work': { 'kubectl get jobs': /tick-\d+ +Complete/ },
     '4.13 Predict': { 'kubectl drain': /--ignore-daemonsets/ },
     '4.13 Check your work': {
-      'kubectl get pods': [/(node-watch.* Running .*\n){3}/, /^NAME.*\n(node-watch.* Running .* node-[13] .*\n){2}$/],
+      'kubectl get pods': [/(node-watch.* Running .*\n){2}/, /^NAME.*\nnode-watch.* Running .* node-1 .*\n$/],
     },
     '4.14 Predict': { 'kubectl get pods': /counter-1 .*Terminating/ },
     '4.14 Check your work': { 'kubectl get pods': /counter-1 .*Running/ },
@@ -113,6 +128,7 @@ export const PROMISED_OUTPUTS = {
     '4.16 Check your work': { 'kubectl get hpa': /cpu: \d+%\/80% +3 +5 +3 / },
     '4.17 Predict': { 'kubectl describe pvc': /WaitForFirstConsumer/ },
     '4.17 Check your work': { 'kubectl logs': /was started ([2-9]|\d\d+) times/ },
+    '4.18 Check your work': { 'kubectl get endpointslices': [threeEndpoints, threeEndpoints] },
     '4.19 Predict': { 'kubectl get configmap': /^\["example\.com\/dns"\]$/ },
   },
   5: {
@@ -120,10 +136,10 @@ export const PROMISED_OUTPUTS = {
     '5.1 Predict': { 'kubectl get node': /^(\d+Ki \d+Ki|8Gi 8092Mi)/ },
     '5.4 Predict': { 'kubectl get pod crash': /CrashLoopBackOff/ },
     '5.5 Predict': { 'npx tsx': /ContainerDied/ },
-    '5.5 Experiment': { 'kubectl get pod shop': [/ 0 +<none>/, / 1 +137/] },
+    '5-experiment': { 'kubectl get pod shop': [/ 0 +<none>/, / 1 +137/] },
     '5.6 Predict': { 'kubectl get pod qos': /^Guaranteed$/ },
     '5.7 Predict': { 'npx tsx': /^2\n/ },
-    '5.8 Check your work': { 'kubectl logs': /./, 'docker ps': /hello/ },
+    '5.8 Check your work': { 'kubectl logs': /listens on port 8080/, 'docker ps': /hello/ },
     '5.9 Predict': { 'npx tsx': /30 \{/ },
     '5.10 Predict': { 'kubectl get pod report': /Completed/ },
     '5.11 Check your work': { 'kubectl get pods': /(Error|Completed).*Pending/s },
@@ -132,9 +148,10 @@ export const PROMISED_OUTPUTS = {
     '5.13 Predict': { 'npx tsx': /failure 10\n$/ },
     '5.14 Predict': { '(cd': /No such file/ },
     '5.14 Check your work': { 'kubectl exec web': /\.\.data -> / },
+    '5.15 Check your work': { 'kubectl get pods': /(web-\S+ +1\/1 +Running +0 .*\n){3}/ },
   },
   6: {
-    '6.6 Experiment': {
+    '6-experiment': {
       'docker exec': /--probability 0\.333.*--probability 0\.5/s,
       'kubectl exec customer': [/^( +\d+ Socks .*\n){3}$/, /^ +30 Socks .*\n$/],
     },
@@ -148,5 +165,6 @@ export const PROMISED_OUTPUTS = {
       'kubectl exec client': /^( +10 hello-\S+\n){3}$/,
       'docker exec': [/:80 rr\n(.*:8080 +Masq +1 +0 +10 *\n){3}/, /:8080 +Masq +0 /],
     },
+    '6.14 Check your work': { 'docker exec': /^\[\d+:\d+\] .*DNAT/m },
   },
 } satisfies Record<number, Outputs>

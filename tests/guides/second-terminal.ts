@@ -1,14 +1,23 @@
 /**
- * The terminal in which a builder types a guide's commands, while the cluster runs in the first one.
+ * The terminal in which a reader types a page's commands, while a cluster may run in the first one.
  *
- * A command that only looks is repeated until it shows what the guide promises, so a busy machine only makes it slower.
+ * It believes only the page. Each block begins in a new shell without `KUBECONFIG`, where kubectl would talk to a decoy,
+ * and the decoy must get no request. Only the variables that earlier blocks have set remain.
+ *
+ * A command that only looks is repeated until it shows what the page promises, so a busy machine only makes it slower.
  */
+import { spawnSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { outsideOfTests } from '#authoring/gate/command-line.ts'
+import { freePort } from '#kit/etcd-api/real-etcd.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
-import { runShell } from '#tests/testing/kit-folder.ts'
+import { type CommandRun, runShell } from '#tests/testing/kit-folder.ts'
 import { despiteElections } from '#tests/testing/test-cluster.ts'
-import { ANSWER_WITHIN_MS, interrupt, ownCluster, splitCommands } from './guide-commands.ts'
+import { startDecoyCluster } from './decoy-cluster.ts'
 
 export interface Promised {
   /**
@@ -24,16 +33,58 @@ export interface Promised {
   readonly again?: string
 }
 
-const WATCHES = / --watch( |$)/
-const LOOKS = /^(kubectl (get|exec) |sort |npm run cluster -- logs )/
+export type SecondTerminal = Awaited<ReturnType<typeof createSecondTerminal>>
+
+/** On a busy machine, too. */
+export const ANSWER_WITHIN_MS = 3 * 60_000
+
+const WATCHES = /^kubectl .* (--watch|-w)( |$)|^etcdctl watch /
+const LOOKS =
+  /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get|sort|npm run cluster -- logs) /
 /** These have no effect, and can give up too early. */
 const WAITS = /^kubectl (wait|rollout status) /
-const SETS_VARIABLE = /^(?:export )?(\w+)=/
+const SETS_VARIABLE = /^(?:export )?(\w+)=(?:\$\(.*\)|\S+)$/
+const RUNS_TESTS = /^LAB_MINE=\d npx vitest run /
 
-export function createSecondTerminal(root: string, cluster: string, environment: NodeJS.ProcessEnv) {
-  const variables: NodeJS.ProcessEnv = { ...environment, NO_COLOR: '1' }
+/** Docker's names are shared by the whole machine, so the clusters of a test have names of their own. */
+export function ownName(cluster: string): string {
+  return `${cluster}-${process.pid}`
+}
+
+/** The command for the test's own clusters. They start in the background. */
+function withOwnNames(command: string): string {
+  return command
+    .replace(/^npm start -- --small(?!.*--name)/, '$& --name small')
+    .replace(/^npm start (?!.*--detach).*/, '$& --detach')
+    .replace(/^npm run (--silent )?cluster -- \w+(?!.*--name)/, '$& --name default')
+    .replace(/(?<=brain-and-muscle-|bm-|\.cluster\/|--name )(default|book|small)(?!\w)/g, ownName)
+}
+
+/** @param root the folder of the kit */
+export async function createSecondTerminal(root: string) {
+  const decoy = await startDecoyCluster()
+  const etcdPort = await freePort([1, 10, 11, 20, 21])
+  const environment: NodeJS.ProcessEnv = {
+    ...outsideOfTests(),
+    HOME: decoy.home,
+    KUBECONFIG: undefined,
+    NO_COLOR: '1',
+    ETCDCTL_API: '3',
+    ETCDCTL_ENDPOINTS: `http://127.0.0.1:${etcdPort}`,
+    // In a new home folder, npm would ask the network for a newer version of itself.
+    npm_config_update_notifier: 'false',
+  }
+  let variables: NodeJS.ProcessEnv = {}
   const transcript: string[] = []
-  const start = (command: string) => runShell(root, ownCluster(command, cluster), variables)
+  const startedClusters = new Set<string>()
+  let etcd: CommandRun | undefined
+
+  function start(command: string): CommandRun {
+    // A learner's copy for tests lacks the folder `tests`.
+    const folder = RUNS_TESTS.test(command) ? repositoryRoot : root
+    if (command.startsWith('npm start')) startedClusters.add(/--name (\S+)/.exec(withOwnNames(command))![1]!)
+    return runShell(folder, withOwnNames(command), { ...environment, ...variables })
+  }
 
   async function run(command: string): Promise<{ exitCode: number | null; output: string }> {
     const started = start(command)
@@ -46,6 +97,12 @@ export function createSecondTerminal(root: string, cluster: string, environment:
     const { exitCode, output } = await run(command)
     expect(exitCode, `${command}\n${output}`).toBe(0)
     return output
+  }
+
+  async function assign(command: string): Promise<void> {
+    const name = /^(?:export )?(\w+)=/.exec(command)![1]!
+    variables[name] = await succeed(`${command} && printf %s "$${name}"`)
+    expect(variables[name], command).not.toBe('')
   }
 
   async function check(command: string, shows: RegExp, lastsMs = 0, again?: string): Promise<void> {
@@ -61,11 +118,11 @@ export function createSecondTerminal(root: string, cluster: string, environment:
     await look()
   }
 
-  /** Returns a function that waits for the promised output, and then presses Ctrl-C. */
-  function watch(command: string, shows: RegExp, lastsMs = 0): () => Promise<void> {
+  /** `end` waits for the promised output, and then presses Ctrl-C. */
+  function watch(command: string, shows = /./, lastsMs = 0) {
     const started = start(command)
     const look = () => expect(started.output(), command).toMatch(shows)
-    return async () => {
+    async function end(): Promise<void> {
       try {
         await eventually(look, ANSWER_WITHIN_MS)
         await sleep(lastsMs)
@@ -75,37 +132,101 @@ export function createSecondTerminal(root: string, cluster: string, environment:
         transcript.push(`$ ${command}\n${started.output()}`)
       }
     }
+    async function awaitSuccess(): Promise<void> {
+      expect(await started.exitCode, `${command}\n${started.output()}`).toBe(0)
+      await end()
+    }
+    return { end, awaitSuccess }
   }
 
-  async function type(block: string, { shows, before = {}, lastsMs, again }: Promised = { shows: {} }): Promise<void> {
+  /** In the place of the one that runs. */
+  async function startEtcd(command: string): Promise<void> {
+    if (etcd) await interrupt(etcd)
+    etcd = start(command.replace('npm run etcd --', `$& --client-port ${etcdPort}`))
+    await etcd.says(/Ready/)
+  }
+
+  async function type(blocks: readonly string[], promised: Promised = { shows: {} }): Promise<void> {
+    const { shows, before = {}, lastsMs, again } = promised
     const expected = Object.entries(shows).flatMap(([beginning, patterns]) =>
       [patterns].flat().map((pattern) => ({ beginning, pattern })),
     )
-    const commands = splitCommands(block)
-    let endBackground: (() => Promise<void>) | undefined
-    for (const [position, command] of commands.entries()) {
-      for (const [beginning, wait] of Object.entries(before)) {
-        if (command.startsWith(beginning)) await eventually(() => succeed(wait), ANSWER_WITHIN_MS)
+    for (const block of blocks) {
+      delete variables.KUBECONFIG
+      const commands = splitCommands(block)
+      let background: ReturnType<typeof watch> | undefined
+      for (const [position, command] of commands.entries()) {
+        for (const [beginning, wait] of Object.entries(before)) {
+          if (command.startsWith(beginning)) await eventually(() => succeed(wait), ANSWER_WITHIN_MS)
+        }
+        const at = expected.findIndex(({ beginning }) => command.startsWith(beginning))
+        const pattern = at === -1 ? undefined : expected.splice(at, 1)[0]!.pattern
+        const lasts = position === commands.length - 1 ? lastsMs : 0
+        if (SETS_VARIABLE.test(command)) await assign(command)
+        else if (command.startsWith('npm run etcd')) await startEtcd(command)
+        else if (command.endsWith(' &')) background = watch(command.slice(0, -2), pattern)
+        else if (command === 'kill $!') await background!.end()
+        else if (command === 'wait $!') await background!.awaitSuccess()
+        else if (WATCHES.test(command)) await watch(command, pattern, lasts).end()
+        else if (pattern) await check(command, pattern, lasts, again)
+        else if (RUNS_TESTS.test(command)) expectTestsToExist(command)
+        else if (WAITS.test(command)) await eventually(() => succeed(command), ANSWER_WITHIN_MS)
+        else await despiteElections(() => succeed(command))
       }
-      const at = expected.findIndex(({ beginning }) => command.startsWith(beginning))
-      const pattern = at === -1 ? undefined : expected.splice(at, 1)[0]!.pattern
-      const lasts = position === commands.length - 1 ? lastsMs : 0
-      const variable = SETS_VARIABLE.exec(command)?.[1]
-      if (variable) variables[variable] = await succeed(`${command} && printf %s "$${variable}"`)
-      else if (command.endsWith(' &')) endBackground = watch(command.slice(0, -2), pattern!)
-      else if (command === 'kill $!') await endBackground!()
-      else if (WATCHES.test(command)) await watch(command, pattern!, lasts)()
-      else if (pattern) await check(command, pattern, lasts, again)
-      else if (WAITS.test(command)) await eventually(() => succeed(command), ANSWER_WITHIN_MS)
-      else await despiteElections(() => succeed(command))
     }
     expect(expected, 'no command begins like this').toEqual([])
   }
 
+  /** Forgets the page's variables, and removes the clusters and the etcd that it has started. */
+  async function leavePage(): Promise<void> {
+    variables = {}
+    if (etcd) await interrupt(etcd)
+    for (const name of startedClusters) {
+      await runShell(root, `npm run cluster -- down --name ${name} --delete-data`, environment).exitCode
+    }
+    startedClusters.clear()
+    expect(decoy.takeRequests(), "requests to the reader's other cluster").toEqual([])
+  }
+
   return {
+    /** That of a new shell. */
+    environment,
     type,
+    /** These three continue in the shell of the last block. */
+    run,
     succeed,
+    assign,
+    leavePage,
     /** The commands with their output, since the last call. */
     takeTranscript: () => transcript.splice(0).join(''),
+    close: decoy.close,
   }
+}
+
+/** CI runs the test files that a guide names anyway. So they only have to exist, unless an output is promised. */
+function expectTestsToExist(command: string): void {
+  for (const path of command.replace(RUNS_TESTS, '').split(' ')) {
+    expect(readdirSync(join(repositoryRoot, dirname(path))), command).toContain(basename(path))
+  }
+}
+
+/** Ctrl-C */
+async function interrupt(run: CommandRun): Promise<void> {
+  const { pid, exitCode, signalCode } = run.process
+  if (exitCode === null && signalCode === null) process.kill(-pid!, 'SIGINT')
+  await run.exitCode
+}
+
+/** Lines belong together until bash can parse them. */
+export function splitCommands(text: string): string[] {
+  const commands: string[] = []
+  let command = ''
+  for (const line of text.split('\n')) {
+    command += line
+    if (spawnSync('bash', ['-n', '-c', command]).status === 0 && !command.endsWith('\\')) {
+      commands.push(command)
+      command = ''
+    } else command += '\n'
+  }
+  return commands
 }

@@ -1,6 +1,6 @@
-/** Reads from the guide of a core step what a builder types and saves. */
+/** Reads from a step's guide what a builder types and saves. */
 import type { Lab } from '#course/catalog.ts'
-import { readGuide } from '#course/guides/guide-files.ts'
+import { experimentOf, readGuide, readPage } from '#course/guides/guide-files.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
 /** The section "See it". Each string is a block of commands. */
@@ -14,6 +14,17 @@ export interface SeeIt {
   readonly withoutDocker: string | undefined
 }
 
+/** A section whose blocks are simply typed in order. */
+export interface Section {
+  /** Such as "5.4 Predict". */
+  readonly place: string
+  readonly blocks: readonly string[]
+}
+
+/** The blocks of a first task and of "See it" need saves between them, and that of a task needs half-written code. */
+const NOT_SIMPLY_TYPED = ['Your first task', 'See it', 'Task']
+/** A block without a language has commands, too. */
+const SHELL = /^(sh)?$/
 const FOLD = /^<details><summary>(.*?)<\/summary>$(.*?)^<\/details>$/gms
 
 export function readStepGuide(lab: Lab, stepId: string) {
@@ -21,30 +32,46 @@ export function readStepGuide(lab: Lab, stepId: string) {
   const section = (heading: string) => guide.split(/^## /m).find((text) => text.startsWith(heading)) ?? ''
   return {
     /** The blocks of one language under a numbered point of the first task. */
-    firstTask: (point: number, language: string) =>
+    firstTask: (point: number, language = SHELL) =>
       blocksIn(section('Your first task').split(/^\*\*\d\. /m)[point]!, language),
-    /** Only the blocks that need a cluster. */
-    predict: blocksIn(section('Predict'), 'sh').filter((block) => block.includes('kubectl ')),
-    seeIt: readSeeIt(section('See it\n')),
-    obviousCode: blocksIn(guide.slice(guide.indexOf('<!-- obvious: ')), 'ts')[0]!,
+    sections: sectionsOf(stepId, guide),
+    readSeeIt: () => readSeeIt(section('See it\n')),
+    obviousCode: blocksIn(guide.slice(guide.indexOf('<!-- obvious: ')), /^ts$/)[0]!,
   }
+}
+
+/** The page that follows the core. */
+export function readExperiment(lab: Lab): Section {
+  return { place: `${lab.number}-experiment`, blocks: blocksIn(readPage(repositoryRoot, experimentOf(lab)), SHELL) }
+}
+
+/** A fold whose title begins with "More:" counts as a section. */
+function sectionsOf(stepId: string, guide: string): Section[] {
+  return guide.split(/^## |^<details><summary>(?=More: )/m).flatMap((text) => {
+    const heading = text.split(/[\n:]/)[0]!
+    const blocks = blocksIn(text, SHELL)
+    return blocks.length === 0 || NOT_SIMPLY_TYPED.includes(heading) ? [] : { place: `${stepId} ${heading}`, blocks }
+  })
 }
 
 function readSeeIt(section: string): SeeIt {
   const folds = [...section.matchAll(FOLD)]
   const fold = (title: string) => folds.find(([, summary]) => summary!.startsWith(title))?.[2]
-  const blocks = blocksIn(section.replace(FOLD, ''), 'sh')
+  const blocks = blocksIn(section.replace(FOLD, ''), SHELL)
   const start = blocks[0]!.startsWith('npm start') ? blocks.shift() : undefined
   const mistake = fold('Try a mistake')
   return {
     start,
     experiment: blocks[0]!,
     cleanUp: blocks[1],
-    mistake: mistake === undefined ? undefined : { block: blocksIn(mistake, 'sh')[0] },
-    withoutDocker: blocksIn(fold('Without Docker') ?? '', 'sh')[0],
+    mistake: mistake === undefined ? undefined : { block: blocksIn(mistake, SHELL)[0] },
+    withoutDocker: blocksIn(fold('Without Docker') ?? '', SHELL)[0],
   }
 }
 
-function blocksIn(text: string, language: string): string[] {
-  return [...text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\`$`, 'gms'))].map(([, code]) => code!)
+function blocksIn(text: string, language: RegExp): string[] {
+  const fenced = [...text.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)]
+  return fenced.flatMap(([, indent, name, code]) =>
+    language.test(name!) ? code!.replaceAll(`\n${indent}`, '\n').trim() : [],
+  )
 }

@@ -103,12 +103,12 @@ function nameHeadings(tokens: readonly Token[], levelsUp: number): void {
 /** Turns the kit's commands into buttons and links. A paragraph whose command needs a machine is followed by a note. */
 function replaceCommands(tokens: readonly Token[], step: string | undefined, note: string): void {
   let noted: Token | undefined
-  for (const [at, { children, content: paragraph }] of tokens.entries()) {
+  for (const [at, { children }] of tokens.entries()) {
     for (const [index, child] of (children ?? []).entries()) {
       if (child.type !== 'code_inline') continue
       const before = children!.slice(0, index).map(({ content }) => content)
       const beginsSentence = /(^|[.?!]) ?$/.test(before.join(''))
-      const control = controlFor(child.content, { step, paragraph, beginsSentence })
+      const control = controlFor(child.content, { step, beginsSentence })
       if (control) Object.assign(child, { type: 'html_inline', content: control })
       const end = tokens[at + 1]!
       const isMissed = !control && step !== undefined && needsMachine(child.content) && end !== noted

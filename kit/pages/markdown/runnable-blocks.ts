@@ -10,11 +10,11 @@ import { kitNote, needsMachine } from './without-shell.ts'
 const SNIPPET = /^npx tsx -e "((?:[^"\\]|\\.)*)"$/
 /** The languages of a block with commands. */
 const SHELL = /^(sh)?$/
-/** A page's cluster runs already, and its terminal is connected. */
-const STARTS_CLUSTER = /^ *(npm start|export KUBECONFIG)\b.*\n/gm
+/** A page's terminal is connected to its cluster. */
+const SETS_KUBECONFIG = /^ *export KUBECONFIG=.*\n/gm
 /** A page's terminal can reach no other cluster. */
-const CONTEXT = / --context=\S+/g
-const ONLY_STARTS_CLUSTER = /^npm start -- --mine \d( --runtime fake)?\n$/
+const NAMES_CLUSTER = / --(context=\S+|name small)/g
+const ONLY_STARTS_CLUSTER = /^npm start -- --small --mine \d\n$/
 const START_BUTTON = '<p><button type="button" data-does="cluster">Start a cluster with your code</button></p>\n'
 
 export interface CodeBlock {
@@ -40,12 +40,12 @@ export function renderBlock({ text, language, isMine }: CodeBlock, context: Bloc
   if (isMine && ONLY_STARTS_CLUSTER.test(text)) return START_BUTTON
   const script = scriptOfBlock(text, language, files)
   if (script !== undefined) {
-    const shown = codeBlock(text.replace(STARTS_CLUSTER, '').replace(CONTEXT, ''), language)
+    const shown = codeBlock(forPage(text), language)
     return `<div class="runnable" data-commands="${escapeHtml(script)}"${isMine ? ' data-mine' : ''}>${shown}</div>\n`
   }
   const asWritten = codeBlock(text, language)
   if (!SHELL.test(language)) return asWritten
-  const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(text), files) : undefined
+  const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(forPage(text)), files) : undefined
   const needsKit = obstacle !== undefined || text.split('\n').some((line) => needsMachine(line.trim()))
   return needsKit ? asWritten + kitNote(addresses, escapeHtml(obstacle ?? '')) : asWritten
 }
@@ -53,6 +53,11 @@ export function renderBlock({ text, language, isMine }: CodeBlock, context: Bloc
 /** What a page's terminal runs for a block. Undefined if it has no commands for a cluster, or cannot run them. */
 function scriptOfBlock(text: string, language: string, files: readonly string[]): string | undefined {
   if (!SHELL.test(language) || !text.includes('kubectl ')) return undefined
-  if (whyNotRunnable(scriptOf(text), files) !== undefined) return undefined
-  return scriptOf(text.replace(STARTS_CLUSTER, '').replace(CONTEXT, ''))
+  const script = scriptOf(forPage(text))
+  return whyNotRunnable(script, files) === undefined ? script : undefined
+}
+
+/** A block without what only a real cluster needs. */
+export function forPage(block: string): string {
+  return block.replace(SETS_KUBECONFIG, '').replace(NAMES_CLUSTER, '')
 }

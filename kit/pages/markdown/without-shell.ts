@@ -9,14 +9,10 @@ import { unseenSteps } from '../course-data/unseen-steps.ts'
 /** Words that only make sense with a shell, and what a page says in their place. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/ Without Docker, add `--runtime fake`\./g, ''],
-  [/^Without Docker, use `npm start[\s\S]*?\n\n/gm, ''],
-  [/(`kubectl [^`]*`) in a second terminal/g, '$1'],
   [/Each save runs the tests\. If one fails, `npm run lab [\d.]+`/g, 'Press *Run*. If a test fails, the report'],
   [/ Wait until the first terminal says so\./g, ''],
-  [/Each line in the second terminal/g, 'Each line of the watch'],
-  [/(In|and in) a second terminal:/g, 'Then:'],
   [/In a second terminal, (create|run)/g, 'Then $1'],
-  [/Run (`npm start -- --mine \d`):/g, 'In $1,'],
+  [/\[your cluster\]\([^)]*\)/g, '<button type="button" data-does="cluster">the Cluster tab</button>'],
 ]
 /** A passage about a cluster on the learner's machine. A page leaves it out, or folds it below the words in its mark. */
 const WITH_KIT = /^<!-- with the kit(?:: (.+))? -->$([\s\S]*?)^<!-- \/with the kit -->$/gm
@@ -57,13 +53,11 @@ function withKitFolded(markdown: string): string {
 export interface CommandPlace {
   /** The id of the page's step. */
   readonly step: string | undefined
-  /** The Markdown of the paragraph. */
-  readonly paragraph: string
   readonly beginsSentence: boolean
 }
 
 /** The HTML that stands for a command in a sentence. It is a noun, as the command is. Undefined if there is none. */
-export function controlFor(command: string, { step, paragraph, beginsSentence }: CommandPlace): string | undefined {
+export function controlFor(command: string, { step, beginsSentence }: CommandPlace): string | undefined {
   const words = (text: string) => (beginsSentence ? text[0]!.toUpperCase() + text.slice(1) : text)
   const button = (action: string, text: string) => `<button type="button" data-does="${action}">${words(text)}</button>`
   const link = (file: string, text: string) => `<a href="${file}.html">${words(text)}</a>`
@@ -78,10 +72,6 @@ export function controlFor(command: string, { step, paragraph, beginsSentence }:
   if (id === step && (name === 'hint' || name === 'solution')) return button('hints', 'the Hints tab')
   if (id && /^(lab|guide|hint|solution)$/.test(name!))
     return link(`lab-${id}`, `${id.includes('.') ? 'step' : 'lab'} ${id}`)
-  const isSimulated = !unseenSteps[step] && !/docker|real (container|kernel)|--runtime fake`:/i.test(paragraph)
-  if (isSimulated && /^npm start -- (--small )?--mine \d( --runtime fake| --nodes \d)?$/.test(command)) {
-    return button('cluster', 'the Cluster tab')
-  }
   return undefined
 }
 

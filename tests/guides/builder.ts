@@ -1,0 +1,201 @@
+/**
+ * Somebody with a copy of the kit, who does what the guides of a lab say, while one cluster runs under `--watch`.
+ *
+ * In the core, this builder saves right code for each step. With Docker, it also makes and repairs the mistakes that
+ * the guides invite to. It does not write the extensions, because our solution stands in for them anyway.
+ */
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFailed } from 'vitest'
+import type { Lab } from '#course/catalog.ts'
+import { tasksOf } from '#course/runner/parts/parts.ts'
+import { generateStub } from '#course/stubs/generate-stub.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { solutionFile } from '#loading/whose-file.ts'
+import { eventually } from '#testing/eventually.ts'
+import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
+import { watchedCluster } from '#tests/testing/watched-cluster.ts'
+import { CORE_PROMISES, type Mistake } from './core-promises.ts'
+import { type Outputs, PROMISED_OUTPUTS } from './promised-outputs.ts'
+import { ANSWER_WITHIN_MS, createSecondTerminal, ownName } from './second-terminal.ts'
+import { readExperiment, readStepGuide, type Section } from './step-guide.ts'
+
+export type Runtime = 'docker' | 'fake'
+export type Builder = Awaited<ReturnType<typeof createBuilder>>
+
+export const OUTPUTS: Outputs = Object.assign({}, ...Object.values(PROMISED_OUTPUTS))
+
+const KINDS = [
+  'deployments,replicasets,statefulsets,daemonsets,cronjobs,jobs,pods,hpa,pdb',
+  'services,networkpolicies,configmaps,pvc,pv,quota,roles,rolebindings',
+  'namespaces,priorityclasses,crd,validatingwebhookconfigurations',
+]
+const KUBECTL = 'kubectl --kubeconfig .cluster/default/kubeconfig'
+const LIST_OBJECTS = `${KUBECTL} get ${KINDS.join()} -o name`
+const LIST_NODES = `${KUBECTL} get nodes -o jsonpath='{range .items[*]}node/{.metadata.name} {.metadata.labels} {.spec}{"\\n"}{end}'`
+
+const usesCluster = ({ blocks }: Section) => blocks.some((block) => /(\.cluster\/|bm-)default\b/.test(block))
+const isPrediction = ({ place }: Section) => place.endsWith('Predict')
+
+export async function createBuilder(lab: Lab, runtime: Runtime) {
+  const root = createLearnersCopy()
+  const terminal = await createSecondTerminal(root)
+  const cluster = watchedCluster(root, ownName('default'), terminal.environment)
+  const read = (file: string) => readFileSync(join(root, file), 'utf8')
+  const written = new Set<string>()
+  /** Undefined until the cluster runs. */
+  let contentsAtStart: string[] | undefined
+
+  /** The file with our solution of the parts that are written, and stubs for all others. */
+  function rightCode(file: string): string {
+    const solution = solutionFile(file)
+    return generateStub(read(solution), solution, file, (_, symbol) => written.has(symbol)).text!
+  }
+
+  /** A line for each object, and for each node with its labels and taints. */
+  async function contents(): Promise<string[]> {
+    return (await terminal.succeed(`${LIST_OBJECTS} && ${LIST_NODES}`)).trim().split('\n')
+  }
+
+  /** The names of what has been added or changed since the start, without what controllers append. */
+  async function remainingApps(): Promise<string[]> {
+    const added = (await contents()).filter((line) => !contentsAtStart!.includes(line))
+    return [...new Set(added.map((line) => line.split(/[/-]/)[1]!))]
+  }
+
+  /** With the command in the guide of the lab's first step. */
+  async function start(): Promise<void> {
+    const { firstTask, readSeeIt } = readStepGuide(lab, lab.core.steps[0]!)
+    const command = readSeeIt().start ?? firstTask(1)[0]!
+    const flags = command.replace(/^npm start -- | --watch$/g, '').split(' ')
+    await cluster.start(...flags, ...(runtime === 'fake' ? ['--runtime', 'fake'] : []))
+    contentsAtStart = await eventually(async () => {
+      const lines = await contents()
+      expect(lines).toContain('configmap/kube-root-ca.crt')
+      expect(lines.join('\n')).not.toContain('"taints"')
+      return lines
+    }, ANSWER_WITHIN_MS)
+  }
+
+  async function load(file: string, code: string): Promise<void> {
+    expect(code, `the save changes ${file}`).not.toBe(read(file))
+    cluster.save(file, code)
+    await cluster.says(/runs? your new code/)
+  }
+
+  async function follow(sections: readonly Section[]): Promise<void> {
+    for (const { place, blocks } of sections) await terminal.type(blocks, { shows: OUTPUTS[place] ?? {} })
+  }
+
+  async function followFirstTask(id: string): Promise<void> {
+    const { firstTask } = readStepGuide(lab, id)
+    const { harm, cure } = CORE_PROMISES[id]!.firstTask!
+    const part = lab.core.firstTask!.part
+    const { file } = tasksOf(repositoryRoot, lab).find(({ symbol }) => symbol === part)!
+    await start()
+
+    const imports = firstTask(2, /^ts$/)
+    const draft = imports.pop()!
+    const stubCall = new RegExp(`throw new NotImplemented\\(\\s*'[\\d.]+',\\s*'${part}',[^)]*\\)`)
+    await load(file, [...imports, rightCode(file).replace(stubCall, () => draft)].join('\n'))
+    await cluster.says(new RegExp(`Fault in ${part}`))
+    await terminal.type(firstTask(3), harm)
+
+    written.add(part)
+    await load(file, rightCode(file))
+    await cluster.says(/Your first task is done/)
+    await terminal.type(firstTask(5), cure)
+  }
+
+  async function writeStep(id: string): Promise<void> {
+    const parts = tasksOf(repositoryRoot, lab).filter(
+      ({ step, symbol, isChore }) => step === id && !isChore && !written.has(symbol),
+    )
+    for (const { symbol } of parts) written.add(symbol)
+    for (const file of new Set(parts.map((part) => part.file))) {
+      if (contentsAtStart) await load(file, rightCode(file))
+      else cluster.save(file, rightCode(file))
+    }
+  }
+
+  async function followExperiment(id: string): Promise<void> {
+    const { experiment, cleanUp } = readStepGuide(lab, id).readSeeIt()
+    await terminal.type([experiment], CORE_PROMISES[id]!.experiment)
+    if (cleanUp) await terminal.type([cleanUp])
+  }
+
+  async function followWithMistake(id: string, { file, edit, harm, isRace, cure }: Mistake): Promise<void> {
+    const { readSeeIt, obviousCode } = readStepGuide(lab, id)
+    const { experiment, mistake, cleanUp } = readSeeIt()
+    const path = `labs/${lab.name}/src/${file}`
+    const block = mistake!.block ?? experiment
+    if (mistake!.block) await terminal.type([experiment], CORE_PROMISES[id]!.experiment)
+    else await followExperiment(id)
+
+    await load(path, edit(rightCode(path), obviousCode))
+    await eventually(() => terminal.type([block], harm), isRace ? 3 * ANSWER_WITHIN_MS : 0)
+
+    await load(path, rightCode(path))
+    const [namesCluster, ...commands] = block.split('\n')
+    for (const beginning of Object.keys(cure ?? {})) {
+      const look = commands.findLast((command) => command.startsWith(beginning))!
+      await terminal.type([`${namesCluster}\n${look}`], { shows: cure! })
+    }
+    await terminal.type([cleanUp!])
+    if (!cure) await followExperiment(id)
+  }
+
+  function printTranscriptOnFailure(): void {
+    terminal.takeTranscript()
+    onTestFailed(() => console.log(terminal.takeTranscript()))
+  }
+
+  return {
+    async followCoreStep(id: string): Promise<void> {
+      printTranscriptOnFailure()
+      const { sections, readSeeIt } = readStepGuide(lab, id)
+      const promises = CORE_PROMISES[id]!
+
+      if (promises.firstTask) await followFirstTask(id)
+      // Without a first task, the cluster starts only under "See it".
+      const early = sections.filter((section) => isPrediction(section) && (contentsAtStart || !usesCluster(section)))
+      await follow(early)
+      await writeStep(id)
+      if (!contentsAtStart) await start()
+
+      const variant = runtime === 'fake' ? readSeeIt().withoutDocker : undefined
+      if (variant) await terminal.type([variant], promises.withoutDocker)
+      else if (runtime === 'docker' && promises.mistake) await followWithMistake(id, promises.mistake)
+      else await followExperiment(id)
+      await follow(sections.filter((section) => !early.includes(section)))
+
+      // Our code would give the same results. The terminal names only calls in the last saved file, which a variant may not need.
+      if (!variant) await cluster.says(/has called your/)
+      await eventually(async () => expect(await remainingApps()).toEqual(promises.leaves ?? []), ANSWER_WITHIN_MS)
+    },
+
+    async followLongerExperiment(): Promise<void> {
+      printTranscriptOnFailure()
+      await follow([readExperiment(lab)])
+    },
+
+    /** An extension needs no other step, and leaves the cluster as it has found it. */
+    async followExtension(id: string): Promise<void> {
+      printTranscriptOnFailure()
+      const sections = readStepGuide(lab, id).sections.filter((each) => runtime === 'docker' || isPrediction(each))
+      if (!sections.some(usesCluster)) return follow(sections)
+      if (!contentsAtStart) await start()
+      const before = await contents()
+      await follow(sections)
+      await eventually(async () => expect(await contents()).toEqual(before), ANSWER_WITHIN_MS)
+    },
+
+    leavePage: terminal.leavePage,
+
+    async close(): Promise<void> {
+      await cluster.command('down', '--delete-data')
+      terminal.close()
+      rmSync(root, { recursive: true, force: true, maxRetries: 10 })
+    },
+  }
+}
