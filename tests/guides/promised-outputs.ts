@@ -86,7 +86,7 @@ export const PROMISED_OUTPUTS = {
     },
     '3.8 Predict': { 'kubectl get pods': /(near-.*Running.*\n){10}/ },
     '3.10 Check your work': { 'kubectl get events': /Preempted by pod/ },
-    '3.12 Check your work': { 'npm run cluster': /OwnPlugin/ },
+    '3.12 Check your work': { 'npm run cluster -- explain': /OwnPlugin/ },
     '3.13 Check your work': { 'kubectl get pods': [threePods, /(web-.* Running .*\n){6}/] },
   },
   4: {

@@ -11,7 +11,6 @@ import { readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { outsideOfTests } from '#authoring/gate/command-line.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
@@ -65,7 +64,11 @@ export async function createSecondTerminal(root: string) {
   const decoy = await startDecoyCluster()
   const etcdPort = await freePort([1, 10, 11, 20, 21])
   const environment: NodeJS.ProcessEnv = {
-    ...outsideOfTests(),
+    ...process.env,
+    // The commands must not take themselves for a part of this test run.
+    FORCE_COLOR: undefined,
+    VITEST: undefined,
+    VITEST_POOL_ID: undefined,
     HOME: decoy.home,
     KUBECONFIG: undefined,
     NO_COLOR: '1',
