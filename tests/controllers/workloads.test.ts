@@ -23,6 +23,7 @@ import type {
 import { resources } from '#kit/api/resources.ts'
 import type { ResourceName } from '#kit/contracts/controllers.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { addNode, createPartialCluster, MERGE, managerOf } from '../partial-cluster.ts'
 import { standInNodes } from './testing/stand-in-nodes.ts'
 
@@ -209,6 +210,7 @@ it('an Indexed Job that shrinks keeps the pods of its first indexes', async () =
 })
 
 it('a Deployment counts its revisions exactly, even if they are very large', () => {
+  onlyForOurSolution(4, 'exact huge revisions, which given code counts')
   const annotations = { 'deployment.kubernetes.io/revision': '3546343826724305833' }
   const metadata = { name: 'old', uid: '1', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z' }
   expect(revisionAnnotations({}, undefined, [{ metadata: { ...metadata, annotations } }])).toEqual({

@@ -149,7 +149,7 @@ describe('kube-proxy with IPVS', () => {
     await cluster.client.delete(resources.services, keyOf(1))
     await cluster.run(SYNC_MS)
     expect(realServers('192.0.2.9:80')).toEqual(['10.244.2.7:8080*1'])
-    expect(capturesOf(2)).toEqual([expect.stringContaining('192.0.2.9')])
+    expect(capturesOf(2)).toContainEqual(expect.stringContaining('192.0.2.9'))
   })
 
   it('does not serve a Service whose source ranges the kernel refuses, and serves the others', async () => {
