@@ -71,3 +71,23 @@ it('lists at once after Expired, but waits if this happens again', async () => {
   await eventually(() => expect(lists()).toBe(3))
   expect(decisions).toEqual(['trying again in 100 ms', 'listing again', 'trying again in 200 ms'])
 })
+
+it('reports an object that a new list has replaced under its name as deleted, and the new one as added', async () => {
+  const uids = ['first', 'second']
+  const client = {
+    async list() {
+      const uid = uids.shift()
+      return { resourceVersion: '7', items: [{ metadata: { name: 'db-0', uid, resourceVersion: uid } }] }
+    },
+    async *watch(_resource: unknown, _options: unknown, signal: AbortSignal) {
+      if (uids.length > 0) expired()
+      await new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()))
+    },
+  } as unknown as ApiClient
+  const heard: string[] = []
+  const note = (what: string) => (pod: Pod) => heard.push(`${what} ${pod.metadata?.uid}`)
+  const handlers = { added: note('added'), updated: note('updated'), deleted: note('deleted') }
+  copy = startListWatch<Pod>({ client, resource: resources.pods, handlers })
+  await eventually(() => expect(heard.at(-1)).toContain('second'))
+  expect(heard).toEqual(['added first', 'deleted first', 'added second'])
+})

@@ -39,6 +39,9 @@ export function startListWatch<T>(options: ListWatchOptions<T>): ListWatch<T> {
 
   function put(object: Stored<T>): void {
     const key = objectKey(object)
+    const known = objects.get(key)
+    // Keeps the promise that each deletion is reported, also if a new object has taken the name before the next list.
+    if (known && known.metadata.uid !== object.metadata.uid) remove(known)
     const previous = objects.get(key)
     objects.set(key, object)
     if (!previous) tell(() => handlers.added?.(object))

@@ -10,6 +10,7 @@ import type { Log } from './log.ts'
 
 export interface ListWatchHandlers<T> {
   added?(object: Stored<T>): void
+  /** Both have the same uid. An object that was replaced under its name is deleted, and then added. */
   updated?(object: Stored<T>, previous: Stored<T>): void
   deleted?(object: Stored<T>): void
 }

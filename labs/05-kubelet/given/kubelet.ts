@@ -206,11 +206,7 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
     log,
     handlers: {
       added: update,
-      updated(pod, previous) {
-        // The same name, but another pod: the first was deleted and made anew while we were not watching.
-        if (previous.metadata.uid !== pod.metadata.uid) workers.remove(previous)
-        update(pod)
-      },
+      updated: update,
       deleted: (pod) => workers.remove(pod),
     },
   })
