@@ -98,6 +98,12 @@ export function hasReason(error: unknown, ...reasons: StatusReason[]): error is 
   return error instanceof StatusError && reasons.includes(error.reason)
 }
 
+/** Whether the server has refused to create an object because its namespace is being deleted. */
+export function isNamespaceTerminating(error: unknown): boolean {
+  const causes = hasReason(error, 'Forbidden') ? error.details?.causes : undefined
+  return causes?.some(({ reason }) => reason === 'NamespaceTerminating') ?? false
+}
+
 /** The answer to a request; undefined if there is no such object. */
 export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
   try {

@@ -9,7 +9,7 @@
  */
 import type { ApiObject, CoreEvent, Stored } from '../api/objects.ts'
 import { resources } from '../api/resources.ts'
-import { hasReason, unlessMissing } from '../api/status-error.ts'
+import { hasReason, isNamespaceTerminating, unlessMissing } from '../api/status-error.ts'
 import { type ApiClient, ConnectionError } from '../contracts/api-client.ts'
 import type { Clock } from '../contracts/clock.ts'
 import { describeError, type Log } from '../contracts/log.ts'
@@ -132,6 +132,8 @@ export function createEventRecorder(options: {
     queue = queue
       .then(() => write(about, type, reason, message))
       .catch((error: unknown) => {
+        // As in client-go: the pods of a deleted namespace always cause Events, and nobody would read them.
+        if (isNamespaceTerminating(error)) return
         // Others need not wait in the queue for this one.
         if (triesLeft > 0 && isTooEarly(error))
           clock.setTimer(RETRY_MS, () => send(about, type, reason, message, triesLeft - 1))

@@ -9,7 +9,7 @@
 
 import type { Event, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { hasReason } from '#kit/api/status-error.ts'
+import { hasReason, isNamespaceTerminating } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import { describeError, type Log } from '#kit/contracts/log.ts'
@@ -60,7 +60,7 @@ export function createEventRecorder(client: ApiClient, clock: Clock, log: Log) {
       sending.catch((error) => {
         // The API server deletes Events after an hour. The next one is a new object.
         if (hasReason(error, 'NotFound')) failing.delete(podIdentity(pod))
-        log.warn(`event ${said.reason}: ${describeError(error)}`, error)
+        if (!isNamespaceTerminating(error)) log.warn(`event ${said.reason}: ${describeError(error)}`, error)
       })
     },
     /** The pod was bound or deleted: its next Event is a new one. */
