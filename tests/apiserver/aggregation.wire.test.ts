@@ -33,6 +33,8 @@ const seen: { readonly request: IncomingMessage; readonly body: string; readonly
 let server: TestApiServer
 let extension: Server
 let caBundle = ''
+/** The extension server answers discovery only after this. */
+let discoveryDelay = Promise.resolve()
 /** With certificates of the cluster's authority (admin), and of the front proxies' one. */
 let clients: Readonly<Record<'proxy' | 'admin' | 'stranger', CertificateAndKey>>
 
@@ -73,6 +75,7 @@ async function answer(request: IncomingMessage, response: { end(text: string): v
   const type = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: `${GROUP}/v1` }
   const isKnown = request.url?.startsWith(`/apis/${GROUP}/v1`)
   response.statusCode = isKnown ? 200 : 404
+  if (!request.url?.includes('/namespaces/')) await discoveryDelay
   if (request.url === `/apis/${GROUP}/v1`) response.end(JSON.stringify({ ...type, resources: RESOURCES }))
   else response.end(JSON.stringify({ kind: 'Gadget', apiVersion: `${GROUP}/v1`, metadata: { name: 'a' } }))
 }
@@ -137,6 +140,24 @@ it('shows the kinds of an extension server in discovery', async () => {
   const groups = (await server.client.raw('GET', '/apis')) as { groups: { name: string }[] }
   expect(groups.groups.find(({ name }) => name === GROUP)).toMatchObject({ preferredVersion: { version: 'v1' } })
   expect(await server.client.raw('GET', `/apis/${GROUP}/v1`)).toMatchObject({ resources: RESOURCES })
+})
+
+it('keeps forwarding requests while it checks a changed APIService again', async () => {
+  const { client } = server
+  let release = () => {}
+  discoveryDelay = new Promise((resolve) => {
+    release = resolve
+  })
+  const before = seen.length
+  try {
+    const patch = { spec: { versionPriority: 400 } }
+    await client.patch(resources.apiServices, { name: `v1.${GROUP}` }, 'application/merge-patch+json', patch)
+    await eventually(() => expect(seen.length, 'the new check has begun').toBeGreaterThan(before))
+    expect(await client.get(GADGETS, { namespace: 'default', name: 'a' })).toMatchObject({ kind: 'Gadget' })
+    expect(await client.raw('GET', `/apis/${GROUP}`)).toMatchObject({ preferredVersion: { version: 'v1' } })
+  } finally {
+    release()
+  }
 })
 
 it('does not believe an extension server with a certificate of somebody else', async () => {

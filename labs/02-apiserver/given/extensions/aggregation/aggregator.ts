@@ -130,7 +130,7 @@ export class Aggregator {
     return this.#remotes.get(`${group}/${version}`)
   }
 
-  /** Starts to check new APIServices, and stops for deleted ones. */
+  /** Starts to check new and changed APIServices, and stops for deleted ones. */
   #followServices(): void {
     if (this.#cache.stopped) {
       this.stop()
@@ -143,20 +143,24 @@ export class Aggregator {
         .map((one) => [`${one.spec.group}/${one.spec.version}`, one]),
     )
     for (const [name, remote] of this.#remotes) {
-      const { uid } = remote.service.metadata ?? {}
       const now = wanted.get(name)
-      if (now?.metadata?.uid === uid && isDeepStrictEqual(now?.spec, remote.service.spec)) continue
+      const isSame = now !== undefined && now.metadata?.uid === remote.service.metadata?.uid
+      if (isSame && isDeepStrictEqual(now.spec, remote.service.spec)) continue
       remote.timer?.cancel()
       this.#remotes.delete(name)
       this.#discovered = undefined
+      // After a change of the spec, the result of the last check holds until there is a new one.
+      if (isSame) this.#follow(name, { service: now, availability: remote.availability, kinds: remote.kinds })
     }
     for (const [name, service] of wanted) {
-      if (this.#remotes.has(name)) continue
-      const remote: Remote = { service, kinds: [] }
-      this.#remotes.set(name, remote)
-      this.#discovered = undefined
-      void this.#check(name, remote)
+      if (!this.#remotes.has(name)) this.#follow(name, { service, kinds: [] })
     }
+  }
+
+  #follow(name: string, remote: Remote): void {
+    this.#remotes.set(name, remote)
+    this.#discovered = undefined
+    void this.#check(name, remote)
   }
 
   async #check(name: string, remote: Remote): Promise<void> {
