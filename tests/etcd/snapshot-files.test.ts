@@ -15,6 +15,7 @@ import { createRandom, type Random, seeds } from '#simulators/random.ts'
 import { VirtualClock } from '#simulators/virtual-clock.ts'
 import { deleteRequest, putRequest, txnRequest } from '#testing/etcd-requests.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const MEMBERS = { voters: ['a', 'b'], learners: ['c'] }
 const clock = new VirtualClock()
@@ -279,9 +280,10 @@ describe('a start', () => {
       }
       const [first] = await disk.list('/data/wal')
       await disk.remove(`/data/wal/${first}`)
-      await expect(restarted(disk)).rejects.toThrow(
-        /the log is not whole: entry 1 is missing.*delete its data directory/,
-      )
+      const start = restarted(disk)
+      await expect(start).rejects.toThrow(/the log is not whole: .*delete its data directory/)
+      onlyForOurSolution(1, 'these words for a missing entry')
+      await expect(start).rejects.toThrow('the log is not whole: entry 1 is missing')
     },
   )
 })

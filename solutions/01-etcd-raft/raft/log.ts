@@ -89,7 +89,8 @@ export function describeConflict(log: RaftLog, prevLogIndex: number): Conflict {
 /**
  * The `nextIndex` that the leader tries after a refusal: the first index at which `conflict` proves that the follower
  * lacks the leader's entry. A higher one would cost another refusal, and a lower one may send entries that the follower
- * has. `log` is the leader's, and `conflict` comes from the follower's `describeConflict`. Raft §5.3.
+ * has. `log` is the leader's, and `conflict` comes from the follower's `describeConflict`. If a snapshot has replaced
+ * the entry at `conflict.index`, given code has raised that index to the first one of `log`. Raft §5.3.
  *
  * Examples, with the terms of the entries. The follower has refused the leader's entry 5:
  *

@@ -18,6 +18,7 @@ import { handleInstallSnapshot, withoutCovered } from '#etcd/raft/snapshot.ts'
 import { continueTransfer, handleTimeoutNow } from '#etcd/raft/transfer.ts'
 import { takeForwarded } from './forwarding.ts'
 import type { AppendRequest, AppendResponse, InstallSnapshot, Message, ReadIndexRequest } from './messages.ts'
+import { isOldRefusal } from './progress.ts'
 import { handleVoteResponse } from './stand-for-election.ts'
 import { type RaftState, send } from './state.ts'
 
@@ -58,8 +59,28 @@ function dispatchToLeader(raft: RaftState, message: AppendResponse | ReadIndexRe
     noteAnswer(raft, message.from)
     if (message.readRound > 0) noteReadRound(raft, message.from, message.readRound)
     if (raft.pendingReads.length > 0) releaseReads(raft)
-    handleAppendResponse(raft, message)
+    takeAppendResponse(raft, message)
     if (raft.transferee === message.from) continueTransfer(raft)
+  }
+}
+
+/**
+ * Keeps the promise to `nextIndexAfterConflict` that a conflict does not begin before the leader's log. A follower that
+ * needs deleted entries is moved back here, so that it gets the snapshot.
+ */
+function takeAppendResponse(raft: RaftState, response: AppendResponse): void {
+  const { accepted, conflict, rejectedIndex } = response
+  const firstIndex = raft.log.compactedIndex + 1
+  if (accepted || conflict.index >= firstIndex) {
+    handleAppendResponse(raft, response)
+    return
+  }
+  const progress = raft.progress[response.from]!
+  const isNew = !isOldRefusal(progress, rejectedIndex)
+  handleAppendResponse(raft, { ...response, conflict: { ...conflict, index: firstIndex } })
+  const hasDeletedEntries = conflict.term === raft.log.compactedTerm && rejectedIndex >= firstIndex
+  if (isNew && progress.nextIndex <= firstIndex && !hasDeletedEntries) {
+    progress.nextIndex = Math.max(progress.matchIndex + 1, conflict.index)
   }
 }
 

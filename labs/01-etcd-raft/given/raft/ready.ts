@@ -12,7 +12,7 @@ import { applyChange } from '#etcd/raft/membership.ts'
 import { beginEarlyReads, releaseReads } from '#etcd/raft/read-index.ts'
 import { hasMoreFor, replicate } from '#etcd/raft/replication.ts'
 import { canRelease, release } from './forwarding.ts'
-import type { Entry, HardState, ReadState, Ready, SnapshotMetadata } from './messages.ts'
+import type { Entry, HardState, MembershipChange, ReadState, Ready, SnapshotMetadata } from './messages.ts'
 import { otherMembers, type RaftState } from './state.ts'
 
 export function hasWork(raft: RaftState): boolean {
@@ -56,7 +56,8 @@ export function noteDone(raft: RaftState, ready: Ready): void {
   if (lastApplied) {
     raft.appliedIndex = lastApplied.index
     raft.appliedTerm = lastApplied.term
-    for (const { change } of ready.committedEntries) if (change) applyChange(raft, change)
+    for (const { change } of ready.committedEntries)
+      if (change && changesMembers(raft, change)) applyChange(raft, change)
   }
   // While the disk was writing, a newer leader may have replaced some of these entries.
   const stable = ready.entries.findLast((entry) => termAt(raft.log, entry.index) === entry.term)
@@ -65,6 +66,15 @@ export function noteDone(raft: RaftState, ready: Ready): void {
   if (raft.role !== 'leader') return
   raft.progress[raft.id]!.matchIndex = raft.stableIndex
   raft.progressChanged = true
+}
+
+/**
+ * Keeps the promise to `applyChange` that a change adds, promotes or removes a member. The entry that only gives a
+ * member a new address adds it again, in the role that it has.
+ */
+function changesMembers({ voters, learners }: RaftState, { kind, member }: MembershipChange): boolean {
+  if (kind === 'Remove') return true
+  return !voters.includes(member) && (kind === 'AddVoter' || !learners.includes(member))
 }
 
 /** A snapshot from the leader is on disk and has replaced the store. */

@@ -66,8 +66,8 @@ export class LeaseKeeper {
 
   /** On the leader: proposes to revoke each expired lease, once. */
   #revokeExpired(): void {
-    const { lessor, clock, revoke, log } = this.#options
-    for (const id of lessor.expired(clock.now())) {
+    const { clock, revoke, log } = this.#options
+    for (const id of this.#lessor().expired(clock.now())) {
       if (this.#beingRevoked.has(id)) continue
       this.#beingRevoked.add(id)
       revoke(id)
@@ -90,8 +90,9 @@ export class LeaseKeeper {
   }
 
   #answer({ kind, lease }: LeaseCall): LeaseAnswer {
-    const { lessor, isLeader, clock } = this.#options
+    const { isLeader, clock } = this.#options
     if (!isLeader()) return { isLeader: false, ttl: 0 }
+    const lessor = this.#lessor()
     if (kind === 'TimeToLive') return { isLeader: true, ttl: lessor.secondsLeft(lease, clock.now()) }
     try {
       return { isLeader: true, ttl: lessor.renew(lease, clock.now()) }
@@ -99,5 +100,12 @@ export class LeaseKeeper {
       if (error instanceof EtcdError) return { isLeader: true, ttl: 0 }
       throw error
     }
+  }
+
+  /** Keeps the promise that the lessor knows whether this member leads, also before the new role has reached the disk. */
+  #lessor(): Lessor {
+    const { lessor, isLeader, clock } = this.#options
+    lessor.setLeader(isLeader(), clock.now())
+    return lessor
   }
 }
