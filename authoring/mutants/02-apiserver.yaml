@@ -133,6 +133,12 @@
   file: metadata.ts
   find: "(kept.generation ?? 1) +"
   replace: "kept.generation! +"
+- step: "2.2"
+  name: null-is-a-map
+  mistake: Compares with a function of its own that takes null for a map, so every update of a Deployment throws.
+  file: metadata.ts
+  find: "return !isDeepStrictEqual(wanted, before)"
+  replace: "const isSame = (a: any, b: any): boolean => typeof a === 'object' && typeof b === 'object' ? Object.keys({ ...a, ...b }).every((key) => isSame(a[key], b[key])) && Object.keys(a).length === Object.keys(b).length : a === b\n  return !isSame(wanted, before)"
 - step: "2.3"
   name: blind-put
   demo: true
@@ -929,6 +935,18 @@
   file: managed-fields/update.ts
   find: "const own = others.find("
   replace: "const own = entries.find("
+- step: "2.14"
+  name: null-is-removed
+  mistake: Takes null for a missing value, so nobody owns a field that was set to null.
+  file: managed-fields/compare.ts
+  find: "if (after === undefined) return { removed: EMPTY }"
+  replace: "if (after === undefined || after === null) return { removed: EMPTY }"
+- step: "2.15"
+  name: null-is-not-sent
+  mistake: Takes null for a missing value, so an apply cannot set a nullable field to null.
+  file: managed-fields/merge.ts
+  find: "if (applied === undefined) return live"
+  replace: "if (applied === undefined || applied === null) return live"
 - step: "2.15"
   name: claims-structs
   mistake: Owns structs as well as their fields, so managers that apply different fields of a spec conflict.

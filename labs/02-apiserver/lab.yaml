@@ -559,8 +559,8 @@ steps:
           divided, the applied value wins. Lists go to `mergeItems`.
         recipe: >-
           Follow the four cases in order, and compare with `=== undefined`. For the shapes list and set, return
-          `mergeItems(type, live, applied)`. Otherwise, copy `live`, and set each applied field to
-          `mergeApplied(type.field(name), live[name], value)`.
+          `mergeItems(type, live, applied)`. Otherwise, return `applied` unless both are maps (`isMap`). Copy `live`,
+          and set each applied field to `mergeApplied(type.field(name), live[name], value)`.
       mergeItems:
         question: >-
           Play the example of the comment on paper. When you reach b, the queue is x, d, b. Which queued item decides
@@ -582,8 +582,9 @@ steps:
           Merge first. Then remove what the manager has applied before and nobody wants now. Add the structs to both
           sets before you subtract, so that a struct goes as a whole when nothing in it is wanted.
         recipe: >-
-          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type,
-          wanted))`. Return `withoutFields(type, merged, unwanted) ?? {}`.
+          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type, wanted))`. Only fields that
+          exist can be removed, so take its `intersection` with `withStructs(type, fieldsOf(type, merged))`. Pass that
+          to `withoutFields`, and return `{}` if nothing remains.
   - id: "2.16"
     title: Quotas and disruption budgets
     points: 10

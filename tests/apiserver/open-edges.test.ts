@@ -1,5 +1,5 @@
 /** Inputs for which the tests of lab 2 accept several answers. Here, the solution keeps to that of Kubernetes. */
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { ANONYMOUS, authenticate } from '#apiserver/auth/authenticate.ts'
 import { deploymentSpecWithDefaults } from '#apiserver/kinds/deployment.ts'
 import { updatedMetadata } from '#apiserver/metadata.ts'
@@ -9,6 +9,9 @@ import { parseLabelSelector } from '#apiserver/selectors/label-selector.ts'
 import { validateSelectorAndTemplate } from '#apiserver/validation/template.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
+
+beforeEach(() => onlyForOurSolution(2, 'the answer of Kubernetes for this input'))
 
 // apimachinery pkg/fields/selector.go (UnescapeValue)
 it.each(['a=b=c', 'a!=b=c', 'a=b!=c', String.raw`a=b\\=c`, String.raw`a=b\c`])(

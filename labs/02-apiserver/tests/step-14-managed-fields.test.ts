@@ -243,6 +243,11 @@ describe('a comparison', () => {
         removed: { 'f:spec': { 'f:paused': {} } },
       })
       expect(compare(zero, { spec: {} }), 'from replicas: 0 to none').toEqual({ written: {}, removed: replicas })
+      noteRule('Only undefined means that there is no value. A custom resource may store null.')
+      expect(compare(zero, { spec: { replicas: null } }), 'from 0 to null').toEqual({ written: replicas, removed: {} })
+      noteRule('A value that was only sent again is not written, even if it contains null.')
+      const withNull = () => ({ spec: { selector: { matchLabels: null } } })
+      expect(compare(withNull(), withNull()), 'the same selector again').toEqual({ written: {}, removed: {} })
       noteRule('A map that is empty still exists. It is written or removed itself only if it is new or gone.')
       const app = { 'f:metadata': { 'f:labels': { 'f:app': {} } } }
       const map = { 'f:metadata': { 'f:labels': {} } }

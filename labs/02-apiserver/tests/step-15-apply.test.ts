@@ -167,6 +167,8 @@ describe('a merge', () => {
       const live = { metadata: { labels: { app: 'web' } }, spec: { hostNetwork: true, priority: 7 } }
       const config = { metadata: { labels: { app: '' } }, spec: { hostNetwork: false, priority: 0 } }
       expect(mergeApplied(type, live, config)).toEqual(config)
+      noteRule('If neither value is divided, the applied one wins. In a custom resource, that may be null.')
+      expect(mergeApplied({ shape: 'leaf' }, 7, null), 'null applied to 7').toBe(null)
       noteRule('If one value is undefined, the result is the other one. If there is no type, the applied value wins.')
       const merge = (values: { live?: object; applied?: object }) => mergeApplied(type, values.live, values.applied)
       expectRows(merge, [

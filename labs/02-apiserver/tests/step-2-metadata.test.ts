@@ -384,6 +384,14 @@ describe('the generation', () => {
         [{ old: { spec: {} }, draft: { spec: {}, status: { x: 1 }, metadata: { name: 'n' } } }, false],
         [{ old: { spec: {}, status: { x: 1 } }, draft: { spec: {} } }, false],
       ])
+      noteRule('The answer is right for every kind. In a Deployment, the template has `creationTimestamp: null`.')
+      const withTemplate = (app: string) => ({
+        spec: { template: { metadata: { creationTimestamp: null, labels: { app } } } },
+      })
+      expectRows(changes, [
+        [{ old: withTemplate('web'), draft: withTemplate('web') }, false],
+        [{ old: withTemplate('web'), draft: withTemplate('shop') }, true],
+      ])
     },
   )
 })

@@ -6,7 +6,7 @@
 
 import { fieldElement, hasParts, itemElement } from '#apiserver/given/managed-fields/elements.ts'
 import type { FieldType } from '#kit/contracts/field-types.ts'
-import { isMap, type JsonMap } from '../patch/merge-patch.ts'
+import { isMap } from '../patch/merge-patch.ts'
 import { type FieldSet, isMember } from './field-set.ts'
 
 /**
@@ -24,9 +24,9 @@ export function mergeApplied(type: FieldType | undefined, live: unknown, applied
   if (applied === undefined) return live
   if (live === undefined || !type || (!hasParts(type, live) && !hasParts(type, applied))) return applied
   if (type.shape === 'list' || type.shape === 'set') return mergeItems(type, asList(live), asList(applied))
-  if (type.shape === 'leaf') return applied
-  const merged: Record<string, unknown> = { ...(live as JsonMap) }
-  for (const [name, value] of Object.entries(applied as JsonMap)) {
+  if (type.shape === 'leaf' || !isMap(live) || !isMap(applied)) return applied
+  const merged: Record<string, unknown> = { ...live }
+  for (const [name, value] of Object.entries(applied)) {
     merged[name] = mergeApplied(type.field(name), Object.hasOwn(merged, name) ? merged[name] : undefined, value)
   }
   return merged

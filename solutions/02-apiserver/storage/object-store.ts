@@ -25,7 +25,8 @@ export type UpdateOutcome =
 
 /**
  * Gets the current object, or undefined if there is none, and decides what to do. It may be called several times, so it
- * must not change its argument or remember anything. It throws to give up.
+ * must not change its argument or remember anything. It throws to give up, and asks for a removal only if the object
+ * exists.
  */
 export type Update = (current: Stored<ApiObject> | undefined) => Promise<UpdateOutcome>
 

@@ -121,7 +121,12 @@ function quotaStoreOf(namespace: string, objects: ObjectStore): QuotaStore {
   }
 }
 
-/** A dry run only checks, and charges nothing. */
+/** A dry run charges nothing, but keeps the promise of `QuotaStore` that `update` calls `decide`. */
 function readOnly({ read }: QuotaStore): QuotaStore {
-  return { read, update: async () => {} }
+  return {
+    read,
+    async update(name, decide) {
+      decide(await read(name))
+    },
+  }
 }

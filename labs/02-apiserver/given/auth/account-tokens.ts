@@ -104,8 +104,9 @@ export function createAccountTokens(options: AccountTokenOptions, sources: Sourc
       if (!isClaims(claims)) return undefined
       const accepted = acceptedAudiences(claims, { issuer, audiences: wanted, nowSeconds: nowSeconds() })
       if (accepted.length === 0) return undefined
-      const found = await foundObjects(sources, claims['kubernetes.io'])
-      if (!bindingHolds(claims['kubernetes.io'], found, nowSeconds())) return undefined
+      // Keeps the promise to `bindingHolds` that a binding has only its namespace and the objects to check.
+      const { warnafter: _, ...binding } = claims['kubernetes.io']
+      if (!bindingHolds(binding, await foundObjects(sources, binding), nowSeconds())) return undefined
       return { user: userOfClaims(claims), audiences: accepted }
     },
     document(path, serverAddress) {
@@ -199,10 +200,10 @@ export class TokenHolders {
   }
 
   async userOf(credentials: Credentials): Promise<UserInfo> {
-    // As for the holder of a token.
-    if (credentials.proxied)
-      return authenticate({ bearerToken: 'proxied' }, new Map([['proxied', credentials.proxied]]))
-    const user = authenticate(credentials, await this.#tableFor(credentials))
+    if (credentials.proxied) return authenticated(credentials.proxied)
+    const holder = await this.#accountOf(credentials)
+    if (holder) return authenticated(holder.user)
+    const user = authenticate(credentials, this.#table)
     const { commonName, fingerprint } = credentials.certificate ?? {}
     if (!commonName || !fingerprint) return user
     // The id of the certificate. A user may have several, and one of them may be stolen.
@@ -217,13 +218,21 @@ export class TokenHolders {
   async holderOf(token: string, audiences: readonly string[]): Promise<TokenHolder | undefined> {
     if (this.#table.has(token)) return { user: authenticate({ bearerToken: token }, this.#table), audiences }
     const holder = await this.#accounts?.holderOf(token, audiences)
-    return holder && { ...holder, user: authenticate({ bearerToken: token }, new Map([[token, holder.user]])) }
+    return holder && { ...holder, user: authenticated(holder.user) }
   }
 
-  /** The static tokens. For the token of a service account: a table with only this token. */
-  async #tableFor({ certificate, bearerToken }: Credentials): Promise<TokenTable> {
-    if (certificate?.commonName || bearerToken === undefined || this.#table.has(bearerToken)) return this.#table
-    const holder = await this.#accounts?.holderOf(bearerToken)
-    return holder ? new Map([[bearerToken, holder.user]]) : this.#table
+  /** The service account whose token the client has sent. A certificate and the static tokens have priority. */
+  async #accountOf({ certificate, bearerToken }: Credentials): Promise<TokenHolder | undefined> {
+    if (certificate?.commonName || bearerToken === undefined || this.#table.has(bearerToken)) return undefined
+    return this.#accounts?.holderOf(bearerToken)
   }
+}
+
+/**
+ * A user who is known already, with the groups that `authenticate` gives to everybody. Step 2.11 is only about names,
+ * uids and groups, so the user's `extra` is kept here.
+ */
+function authenticated(user: UserInfo): UserInfo {
+  const { groups } = authenticate({ bearerToken: 'known' }, new Map([['known', user]]))
+  return { ...user, groups }
 }

@@ -24,7 +24,7 @@ export interface CustomKind {
   /** If a webhook converts the versions of the kind. */
   readonly conversion?: Conversion | undefined
   decode(object: ApiObject): DecodedObject
-  /** A stored object with the defaults that the schema of its version has today. The argument is not changed. */
+  /** A stored object, pruned and defaulted by the schema that its version has today. The argument is not changed. */
   readonly defaulted: <T extends ApiObject>(object: T) => T
   /** An error for each value of a wrong type: `.spec.color: expected string, got 1`. */
   mistyped(object: ApiObject): readonly string[]

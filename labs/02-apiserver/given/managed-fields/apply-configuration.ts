@@ -7,16 +7,16 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { appliedObject, conflictsOf, entriesAfterApply } from '#apiserver/managed-fields/apply.ts'
-import { EMPTY, union } from '#apiserver/managed-fields/field-set.ts'
+import { compareFields } from '#apiserver/managed-fields/compare.ts'
+import { difference, EMPTY, union } from '#apiserver/managed-fields/field-set.ts'
 import { fieldsOf } from '#apiserver/managed-fields/fields-of.ts'
 import { entriesAfterUpdate } from '#apiserver/managed-fields/update.ts'
-import { isMap, type JsonMap } from '#apiserver/patch/merge-patch.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { FieldType } from '#kit/contracts/field-types.ts'
 import { badRequest } from '../errors.ts'
-import { customKindOf } from '../kinds/custom-kind.ts'
+import { NAME, withName, withoutReplaced } from './apply-inputs.ts'
 import { type Change, changesOf, type KindKnowledge, withoutDropped, withoutUnwritable } from './changes.ts'
 import { applyConflict, elementText } from './conflicts.ts'
 import { childrenOf, itemElement } from './elements.ts'
@@ -66,10 +66,12 @@ export async function applyConfiguration(
   // If the entries are in several API versions, `withoutDropped` does that afterwards.
   const before = live ? withoutEntries(row.conversion?.fromStorage(live) ?? live) : {}
   const isInOneVersion = entries.every((entry) => entry.apiVersion === apiVersion)
-  const dropped = isInOneVersion && previous ? previous.fieldsV1 : EMPTY
-  const wanted = owned.reduce((set, { fieldsV1 }) => union(set, fieldsV1), EMPTY)
-  const target = customKindOf(row.resource) ? withoutReplaced(before, config.object) : before
-  const merged = appliedObject(type, target, config.object, dropped, wanted) as ApiObject
+  const target = withoutReplaced(type, before, config.object) as ApiObject
+  // Keeps the promise that `appliedObject` deletes no wanted field: the old fields of a replaced value are gone already.
+  const replaced = compareFields(type, before, target).removed
+  const dropped = isInOneVersion && previous ? difference(previous.fieldsV1, replaced) : EMPTY
+  const wanted = owned.reduce((set, { fieldsV1 }) => union(set, fieldsV1), NAME)
+  const merged = appliedObject(withName(type), target, config.object, dropped, wanted) as ApiObject
   const object = isInOneVersion || !previous ? merged : await withoutDropped(merged, row, previous, owned, kinds)
 
   // A change to a field of another manager is a conflict.
@@ -86,17 +88,6 @@ export async function applyConfiguration(
     object: manager === 'kubectl' ? withLastApplied(object, config.sent) : object,
     entries: entriesAfterApply(entries, changesIn, writer, own, changedAt),
   }
-}
-
-/** A field without a schema may hold a list or a string, and then a map. One replaces the other: they cannot be merged. */
-function withoutReplaced(live: object, applied: object): object {
-  const fields = Object.entries(live).flatMap(([name, before]) => {
-    if (!Object.hasOwn(applied, name)) return [[name, before]]
-    const after = (applied as JsonMap)[name]
-    if (isMap(before) !== isMap(after)) return []
-    return [[name, isMap(before) && isMap(after) ? withoutReplaced(before, after) : before]]
-  })
-  return Object.fromEntries(fields)
 }
 
 /** A value of the wrong type cannot be owned. This is an error for every `fieldValidation`, with the status code of upstream. */

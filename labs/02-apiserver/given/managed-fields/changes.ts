@@ -5,7 +5,7 @@
  * `pkg/registry/…/strategy.go` (GetResetFields).
  */
 import { compareFields, type FieldChanges } from '#apiserver/managed-fields/compare.ts'
-import { difference, EMPTY, type FieldSet, intersection, union } from '#apiserver/managed-fields/field-set.ts'
+import { difference, type FieldSet, intersection, union } from '#apiserver/managed-fields/field-set.ts'
 import { fieldsOf, withStructs } from '#apiserver/managed-fields/fields-of.ts'
 import { withoutFields } from '#apiserver/managed-fields/merge.ts'
 import type { ChangesIn } from '#apiserver/managed-fields/update.ts'
@@ -15,6 +15,7 @@ import type { FieldsOfKind, FieldType } from '#kit/contracts/field-types.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import type { ClusterView } from '../admission/plugin.ts'
 import { customKindOf, inVersion } from '../kinds/custom-kind.ts'
+import { NAME, withName } from './apply-inputs.ts'
 import type { FieldsEntry } from './entries.ts'
 
 /** Facts about kinds. */
@@ -116,7 +117,7 @@ export async function withoutDropped(
     if (!view) continue
     const wanted = owned
       .filter((one) => one.apiVersion === apiVersion)
-      .reduce((set, one) => union(set, one.fieldsV1), EMPTY)
+      .reduce((set, one) => union(set, one.fieldsV1), NAME)
     const [whole, rest] = await view.show(all, left)
     const unwanted = difference(view.fields(whole), union(view.fields(rest), withStructs(view.type, wanted)))
     left = view.without(whole, unwanted)
@@ -130,14 +131,15 @@ export async function withoutDropped(
 /** The object and its type in the version of a set of fields. Undefined if the kind does not have this version. */
 function viewIn(apiVersion: string, of: KindRow, knowledge: KindKnowledge) {
   const row = rowIn(apiVersion, of, knowledge)
-  const type = row && knowledge.fieldsOf(row.resource)?.type
-  if (!type) return undefined
+  const fields = row && knowledge.fieldsOf(row.resource)
+  if (!fields) return undefined
+  const type = withName(fields.type)
   return {
     type,
     show: (...objects: ApiObject[]) => inVersion(row, objects, knowledge.askWebhook),
     fields: (object: ApiObject | undefined) => fullSet(type, object),
-    without: (object: ApiObject | undefined, fields: FieldSet) =>
-      inStorage(row, (withoutFields(type, object, fields) ?? {}) as ApiObject),
+    without: (object: ApiObject | undefined, unwanted: FieldSet) =>
+      inStorage(row, (withoutFields(type, object, unwanted) ?? {}) as ApiObject),
   }
 }
 

@@ -72,11 +72,21 @@ function fieldPairs(type: StructType, before: JsonMap, after: JsonMap): Pair[] {
   const pairs: Pair[] = []
   const add = (name: string, old: unknown, now: unknown) => {
     const field = old === now ? undefined : type.field(name)
-    if (field) pairs.push({ element: fieldElement(name), type: field, before: old, after: now })
+    if (!field) return
+    const pair = { element: fieldElement(name), type: field, before: old, after: now }
+    // Keeps the promise to `compareFields` that both values have the same type: one is removed, and the other is new.
+    if (isOtherForm(field, old, now)) pairs.push({ ...pair, after: undefined }, { ...pair, before: undefined })
+    else pairs.push(pair)
   }
   for (const name in after) add(name, Object.hasOwn(before, name) ? before[name] : undefined, after[name])
   for (const name in before) if (!Object.hasOwn(after, name)) add(name, before[name], undefined)
   return pairs
+}
+
+/** A field without a schema may hold a map, and then a string or a list. */
+function isOtherForm(type: FieldType, before: unknown, after: unknown): boolean {
+  const isValue = (value: unknown) => value !== undefined && value !== null
+  return type.shape === 'map' && isValue(before) && isValue(after) && isMap(before) !== isMap(after)
 }
 
 function itemPairs(type: FieldType, before: unknown, after: unknown): Pair[] {

@@ -1,14 +1,13 @@
 /** Applies a patch. The content type says which format it has. Source: apiserver `pkg/endpoints/handlers/patch.go`. */
 
 import { applyMergePatch, isMap, type JsonMap } from '#apiserver/patch/merge-patch.ts'
-import { strategicMerge } from '#apiserver/patch/strategic-merge.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { badRequest } from '../errors.ts'
 import { checkDirectives } from './check-directives.ts'
 import { applyJsonPatch } from './json-patch.ts'
 import { patchSchemaOf } from './patch-schema.ts'
-import { replaceListsWithRepeatedKeys } from './repeated-keys.ts'
+import { mergeWithRepeatedKeys } from './repeated-keys.ts'
 
 export const STRATEGIC_PATCH = 'application/strategic-merge-patch+json'
 
@@ -40,7 +39,18 @@ export function unsupportedPatch(accepted: readonly string[]): StatusError {
 function strategically(object: ApiObject, patch: JsonMap): JsonMap {
   const schema = patchSchemaOf(object.kind ?? '')
   checkDirectives(patch, schema)
-  return strategicMerge(object, replaceListsWithRepeatedKeys(object, patch, schema), schema)
+  return { ...mergeWithRepeatedKeys(object, patch, schema), ...untouchedFields(object, patch) }
+}
+
+/**
+ * Step 2.8 does not say that an object may store directives, as the `data` of a ControllerRevision does, so the fields
+ * that a patch does not name are kept here.
+ */
+function untouchedFields(object: ApiObject, patch: JsonMap): JsonMap {
+  if ('$patch' in patch || '$retainKeys' in patch) return {}
+  // A directive names its field after a slash: "$setElementOrder/secrets".
+  const named = new Set(Object.keys(patch).map((name) => name.replace(/^\$\w+\//, '')))
+  return Object.fromEntries(Object.entries(object).filter(([name]) => !named.has(name)))
 }
 
 function asMap(patch: unknown) {

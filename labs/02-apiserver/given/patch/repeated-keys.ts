@@ -6,8 +6,8 @@
  * - a deletion deletes them all;
  * - they stay together, where `$setElementOrder` names their key first.
  *
- * Step 2.8 merges lists whose keys are unique. For all others, the new list is computed here, and the patch is rewritten so
- * that it replaces the old list: `[{"$patch": "replace"}, …]`.
+ * This file keeps the promise that step 2.8 merges only lists whose keys are unique. It computes each other list itself,
+ * puts it into the target, and takes it out of the patch.
  *
  * Source: apimachinery `pkg/util/strategicpatch/patch.go` (mergeSlice, mergePatchIntoOriginal).
  */
@@ -17,15 +17,33 @@ import type { FieldPatchRule, PatchSchema } from './patch-schema.ts'
 
 const ORDER = '$setElementOrder/'
 const DELETION = '$deleteFromPrimitiveList/'
+const NO_RULES: PatchSchema = { fields: {} }
 
-/** The same patch, but it replaces the lists that step 2.8 cannot merge, at any depth. */
-export function replaceListsWithRepeatedKeys(target: JsonMap, patch: JsonMap, schema: PatchSchema): JsonMap {
-  if ('$patch' in patch) return patch
-  const rewritten: Record<string, Json> = { ...patch }
+/** As `strategicMerge`, but merge keys may repeat. */
+export function mergeWithRepeatedKeys(target: JsonMap, patch: JsonMap, schema: PatchSchema): JsonMap {
+  const rest = afterRepeatedKeys(target, patch, schema)
+  return strategicMerge(rest.target, rest.patch, schema)
+}
+
+/** The work that is left for step 2.8. */
+interface Merge {
+  /** The same object as before if no list in it had to be merged here. */
+  readonly target: JsonMap
+  readonly patch: JsonMap
+}
+
+/** Merges the lists that step 2.8 cannot merge, at any depth. */
+function afterRepeatedKeys(target: JsonMap, patch: JsonMap, schema: PatchSchema | undefined): Merge {
+  if (!schema || '$patch' in patch) return { target, patch }
+  const merged: Record<string, Json> = {}
+  const rest: Record<string, Json> = { ...patch }
   for (const [field, rule] of Object.entries(schema.fields)) {
     const change = patch[field]
     if (isMap(change)) {
-      rewritten[field] = rule.isReplaced ? { ...change, $patch: 'replace' } : rewriteItem(target[field], change, rule)
+      const before = asMap(target[field])
+      const inner = afterRepeatedKeys(before, rule.isReplaced ? { ...change, $patch: 'replace' } : change, rule.of)
+      if (inner.target !== before) merged[field] = inner.target
+      rest[field] = inner.patch
     }
     const lists: Lists = {
       before: asList(target[field]),
@@ -34,15 +52,13 @@ export function replaceListsWithRepeatedKeys(target: JsonMap, patch: JsonMap, sc
       unwanted: asList(patch[DELETION + field]),
     }
     if (rule.mergeKey === undefined || !(lists.changes || lists.order)) continue
-    if (isForStep8(lists, rule)) {
-      if (lists.changes)
-        rewritten[field] = lists.changes.map((item) => rewriteItem(sameItem(lists, item, rule), item, rule))
-      continue
-    }
-    delete rewritten[ORDER + field]
-    rewritten[field] = [{ $patch: 'replace' }, ...mergeLists(lists, rule)]
+    const changes = changesForStep8(lists, rule)
+    if (!changes) {
+      merged[field] = mergeLists(lists, rule)
+      for (const name of [field, ORDER + field, DELETION + field]) delete rest[name]
+    } else if (lists.changes) rest[field] = changes
   }
-  return rewritten
+  return { target: Object.keys(merged).length > 0 ? { ...target, ...merged } : target, patch: rest }
 }
 
 interface Lists {
@@ -50,6 +66,20 @@ interface Lists {
   readonly changes: readonly Json[] | undefined
   readonly order: readonly Json[] | undefined
   readonly unwanted: readonly Json[] | undefined
+}
+
+/** The items of the patch. Undefined if step 2.8 cannot merge this list, or a list in one of its items. */
+function changesForStep8(lists: Lists, rule: FieldPatchRule): Json[] | undefined {
+  if (!isForStep8(lists, rule)) return undefined
+  const oldItems = new Map(lists.before?.map((item) => [identityOf(item, rule), item]))
+  const changes: Json[] = []
+  for (const change of lists.changes ?? []) {
+    const before = asMap(oldItems.get(identityOf(change, rule)))
+    const inner = isMap(change) ? afterRepeatedKeys(before, change, rule.of) : undefined
+    if (inner && inner.target !== before) return undefined
+    changes.push(inner?.patch ?? change)
+  }
+  return changes
 }
 
 /** If the patch also has an order, and deletes some items and adds others, upstream uses a special order. */
@@ -64,17 +94,18 @@ function mergeLists({ changes = [], order, unwanted = [], ...old }: Lists, rule:
   const directives = changes.filter(isDirective)
   const additions = changes.filter((item) => !isDirective(item))
   const before = directives.some(({ $patch }) => $patch === 'replace') ? undefined : old.before
-  if (!before && !order) return additions
+  const newList = before ? [] : asStored(additions)
+  if (!before && !order) return newList
   const identity = (item: Json) => identityOf(item, rule)
   const byKey = new Map<string, readonly Json[]>()
   const keysInPlace = () => [...byKey].flatMap(([key, items]) => items.map(() => key))
   // The items of a new list are taken as they are, and not merged with each other.
-  for (const item of before ?? additions) byKey.set(identity(item), [...(byKey.get(identity(item)) ?? []), item])
+  for (const item of before ?? newList) byKey.set(identity(item), [...(byKey.get(identity(item)) ?? []), item])
   for (const deletion of before ? [...directives, ...unwanted] : []) byKey.delete(identity(deletion))
   let places = keysInPlace()
   for (const change of before ? additions : []) {
     const [first, ...others] = byKey.get(identity(change)) ?? []
-    const merged = isMap(change) ? mergeItem(first, change, rule) : change
+    const merged = isMap(change) ? mergeWithRepeatedKeys(asMap(first), change, rule.of ?? NO_RULES) : change
     byKey.set(identity(change), [merged, ...others])
   }
   // Upstream changes the old list in place: with an order, a new item counts as old if it took the place of a deleted one.
@@ -83,17 +114,13 @@ function mergeLists({ changes = [], order, unwanted = [], ...old }: Lists, rule:
   return arrange(byKey, places, [...wanted]).flat()
 }
 
-function mergeItem(before: Json, change: JsonMap, rule: FieldPatchRule): Json {
-  const patch = rewriteItem(before, change, rule) as JsonMap
-  return strategicMerge(isMap(before) ? before : {}, patch, rule.of ?? { fields: {} })
+/** The items without directives and nulls, as step 2.8 stores a list that has no merge key. */
+function asStored(items: readonly Json[]): readonly Json[] {
+  return strategicMerge({}, { items }, NO_RULES).items as readonly Json[]
 }
 
-function rewriteItem(before: Json, change: Json, { of }: FieldPatchRule): Json {
-  return of && isMap(change) ? replaceListsWithRepeatedKeys(isMap(before) ? before : {}, change, of) : change
-}
-
-function sameItem({ before = [] }: Lists, item: Json, rule: FieldPatchRule): Json {
-  return before.find((candidate) => identityOf(candidate, rule) === identityOf(item, rule))
+function asMap(value: Json): JsonMap {
+  return isMap(value) ? value : {}
 }
 
 function asList(value: Json): readonly Json[] | undefined {

@@ -6,8 +6,10 @@
  */
 import type { UpdateOutcome } from '#apiserver/storage/object-store.ts'
 import type { ApiObject, Service, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { unlessMissing } from '#kit/api/status-error.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
-import { invalid } from '../errors.ts'
+import { invalid, notFound } from '../errors.ts'
 import { ENDPOINTS, storageKey } from '../storage/keys.ts'
 import { type ApiContext, keyOf, type Target } from '../verbs/context.ts'
 import { chooseFamilies } from './ip-families.ts'
@@ -97,6 +99,10 @@ export async function afterServiceRemoval(
   service: Stored<ApiObject>,
 ): Promise<void> {
   await context.addresses.release(service)
-  const key = storageKey(ENDPOINTS, namespace, name)
-  if (await context.objects.get(key)) await context.objects.guaranteedUpdate(key, async () => ({ remove: true }))
+  const removal = context.objects.guaranteedUpdate(storageKey(ENDPOINTS, namespace, name), async (current) => {
+    // Keeps the promise to step 2.3 that only an existing object is removed: the Endpoints controller may be faster.
+    if (!current) throw notFound(resources.endpoints, name)
+    return { remove: true }
+  })
+  await unlessMissing(removal)
 }

@@ -67,9 +67,11 @@ function scaled(
 
 /** The object with the replicas and the metadata of a Scale. */
 export function rescaled({ resource }: KindRow, current: Stored<ApiObject>, scale: Scale): ApiObject {
-  const changed = withScale(current, scale)
   const custom = customKindOf(resource)?.scale
-  return custom ? custom.withReplicas({ ...current, metadata: changed.metadata! }, scale.spec?.replicas ?? 0) : changed
+  if (!custom) return withScale(current, scale)
+  // Keeps the promise to `withScale` that the object has `spec.replicas`: a custom resource may have no spec at all.
+  const { metadata } = withScale({ ...current, spec: { replicas: 0 } }, scale)
+  return custom.withReplicas({ ...current, metadata: metadata! }, scale.spec?.replicas ?? 0)
 }
 
 /** To apply a Scale is to apply the replicas of its object, which is where they are owned. */

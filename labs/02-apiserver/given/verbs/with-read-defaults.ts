@@ -1,6 +1,6 @@
 /**
- * A write to a custom resource begins with the object as a reader sees it, with the defaults of today's schema.
- * Otherwise, a default that is newer than the object would count as a change by the writer.
+ * A write to a custom resource begins with the object as a reader sees it, pruned and defaulted by today's schema.
+ * Otherwise, a change of the schema would count as a change by the writer.
  */
 import type { CustomKind } from '../kinds/custom-kind.ts'
 import type { Call } from './context.ts'

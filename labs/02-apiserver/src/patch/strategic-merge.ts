@@ -30,7 +30,7 @@ const NO_RULES: PatchSchema = { fields: {} }
  * also works if the patch does not have that field.
  *
  * The result is stored. So none of the patch's directives and nulls may remain in it, at any depth, even where the
- * target had nothing to merge with. Must not change its arguments.
+ * target had nothing to merge with. What the patch does not name stays as it is. Must not change its arguments.
  *
  * @lab 2.8 Merge maps
  */

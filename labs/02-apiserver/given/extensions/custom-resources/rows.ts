@@ -23,7 +23,7 @@ import { conversionWebhookOf, convertObjects } from './conversion-webhook.ts'
 import { fieldsOfSchema, mistypedFields } from './field-types.ts'
 import { fieldsOfPath, jsonPath } from './json-path.ts'
 import type { Schema } from './schema.ts'
-import { decodeCustom, schemaRules, withSchemaDefaults } from './schema-rules.ts'
+import { decodeCustom, inSchema, schemaRules } from './schema-rules.ts'
 
 type Version = CustomResourceDefinition['spec']['versions'][number]
 
@@ -44,8 +44,7 @@ export function rowsOfDefinition(definition: CustomResourceDefinition): readonly
     },
   }
   const schemas = new Map(versions.map((version) => [`${definition.spec.group}/${version.name}`, schemaOf(version)]))
-  const defaulted: CustomKind['defaulted'] = (object) =>
-    withSchemaDefaults(object, schemas.get(object.apiVersion ?? ''))
+  const defaulted: CustomKind['defaulted'] = (object) => inSchema(object, schemas.get(object.apiVersion ?? ''))
   for (const version of versions) rows.push(rowOf(definition, version, { versions: rows, conversion, defaulted }))
   return rows.filter((_, index) => versions[index]?.served)
 }

@@ -24,15 +24,45 @@ import { keyOf, type Place, visitValues } from './walk.ts'
 export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
   const decoded = decodeMetadata(sent)
   const removed: string[] = []
-  const root = { ...schema, 'x-kubernetes-embedded-resource': true }
-  const object = pruned(decoded.object, root, removed) as ApiObject
+  const object = pruned(decoded.object, pruningSchemaOf(schema), removed) as ApiObject
   return { ...decoded, object, unknownFields: [...decoded.unknownFields, ...removed].sort() }
 }
 
-/** The same object if it lacks no default. */
-export function withSchemaDefaults<T extends ApiObject>(object: T, schema: Schema | undefined): T {
-  const filled = withDefaults(object, schema) as T
-  return filled === object ? object : { ...filled, metadata: object.metadata }
+/**
+ * A stored object as today's schema defines it: without the fields that have left the schema, and with its new
+ * defaults. The same object if that changes nothing.
+ */
+export function inSchema<T extends ApiObject>(object: T, schema: Schema | undefined): T {
+  const current = schema && (withDefaults(pruned(object, pruningSchemaOf(schema), []), schema) as T)
+  return !current || current === object ? object : { ...current, metadata: object.metadata }
+}
+
+const pruningSchemas = new WeakMap<Schema, Schema>()
+
+/** The schema with which a whole object is pruned. It is made only once, because every read needs it. */
+function pruningSchemaOf(schema: Schema): Schema {
+  const known = pruningSchemas.get(schema) ?? { ...withItems(schema), 'x-kubernetes-embedded-resource': true }
+  pruningSchemas.set(schema, known)
+  return known
+}
+
+const ANYTHING: Schema = {
+  'x-kubernetes-preserve-unknown-fields': true,
+  get items() {
+    return ANYTHING
+  },
+}
+
+/** Keeps the promise to `pruned` that each list has `schema.items`, also in a field that may hold any JSON. */
+function withItems(schema: Schema): Schema {
+  const { items, properties, additionalProperties } = schema
+  const fields = properties && Object.entries(properties).map(([name, field]) => [name, withItems(field)])
+  return definedOnly({
+    ...schema,
+    items: items ? withItems(items) : ANYTHING,
+    properties: fields && Object.fromEntries(fields),
+    additionalProperties: additionalProperties && withItems(additionalProperties === true ? {} : additionalProperties),
+  })
 }
 
 export function schemaRules(schema: Schema): Partial<KindRow> {

@@ -1,4 +1,4 @@
-/** A default that is added to a schema also shows in the objects that were stored before. */
+/** A change of a schema also shows in the objects that were stored before: new defaults appear, and old fields go. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Schema } from '#apiserver/given/extensions/custom-resources/schema.ts'
 import { DEFINITIONS, define, widgetDefinition } from '../testing/definitions.ts'
@@ -47,5 +47,33 @@ describe.each(['v1', 'v2'])('in the version %s, a new default', (version) => {
     expect((await handler.send('PATCH', `${widgets}/old/status`, { status: { size: 1 } })).object).toMatchObject(
       unchanged,
     )
+  })
+})
+
+describe('a field that has left the schema', () => {
+  const old = `${STORED_VERSION}/old`
+  const withFields = (properties: Schema['properties']) => widgetDefinition({ type: 'object', properties })
+  let handler: InMemoryHandler
+  beforeEach(async () => {
+    const color = { type: 'string' }
+    handler = await startHandler()
+    await handler.send('POST', 'v1/namespaces', { metadata: { name: 'default' } })
+    await define(handler, withFields({ color, size: { type: 'integer' } }))
+    await handler.send('POST', STORED_VERSION, { metadata: { name: 'old' }, spec: { color: 'red', size: 1 } })
+    await handler.seen(old, () => true)
+    await handler.send('PATCH', DEFINITION, { spec: withFields({ color }).spec })
+    await handler.seen(DEFINITION, ({ metadata }) => metadata?.generation === 2)
+  })
+  afterEach(() => handler.stop())
+
+  it('is missing in get and list', async () => {
+    expect((await handler.send('GET', old)).object.spec).toEqual({ color: 'red' })
+    expect((await handler.send('GET', STORED_VERSION)).object.items).toEqual([(await handler.send('GET', old)).object])
+  })
+
+  it('does not keep a client from sending back what it has read, and that is no change of the spec', async () => {
+    const { object } = await handler.send('GET', old)
+    const replaced = await handler.send('PUT', `${old}?fieldValidation=Strict`, object)
+    expect(replaced).toMatchObject({ code: 200, object: { metadata: { generation: 1 } } })
   })
 })

@@ -1,0 +1,54 @@
+/**
+ * Real objects have cases that step 2.15 leaves out. These functions remove them from the arguments of `appliedObject`.
+ *
+ * Source: structured-merge-diff `typed/merge.go` (a value of another form, and duplicates, are replaced).
+ */
+import type { FieldSet } from '#apiserver/managed-fields/field-set.ts'
+import { isMap, type JsonMap } from '#apiserver/patch/merge-patch.ts'
+import type { FieldType } from '#kit/contracts/field-types.ts'
+import { childrenOf, fieldElement, hasParts, itemElement } from './elements.ts'
+
+/** The field that is always wanted, in a type from `withName`. */
+export const NAME: FieldSet = { 'f:metadata': { 'f:name': {} } }
+
+/**
+ * The type of an object whose name is a field. A struct in which nothing is wanted is deleted, so `NAME` keeps the
+ * promise that `metadata` stays when a manager drops the last label.
+ */
+export function withName(type: FieldType): FieldType {
+  const metadata = type.shape === 'struct' || type.shape === 'map' ? type.field('metadata') : undefined
+  return metadata ? withField(type, 'metadata', withField(metadata, 'name', { shape: 'leaf' })) : type
+}
+
+function withField(type: FieldType, name: string, fieldType: FieldType): FieldType {
+  if (type.shape !== 'struct' && type.shape !== 'map') return type
+  return { shape: type.shape, field: (wanted) => (wanted === name ? fieldType : type.field(wanted)) }
+}
+
+/**
+ * The live value without the parts that the applied value replaces. This keeps the promise to `mergeApplied` that a map
+ * meets only a map, a list only a list, and an applied item at most one live item.
+ */
+export function withoutReplaced(type: FieldType, live: unknown, applied: unknown): unknown {
+  if (!hasParts(type, live) || !hasParts(type, applied)) return live
+  const sent = childrenOf(type, applied)
+  if (type.shape === 'list' || type.shape === 'set') {
+    const items = live as readonly unknown[]
+    // Of a variable that is set twice, the last value counts. It takes the place of the first one.
+    const lastItems = new Map(items.map((item) => [itemElement(type, item), item]))
+    return items.flatMap((item) => {
+      const element = itemElement(type, item)
+      const child = sent.get(element)
+      if (!child) return [item]
+      const last = lastItems.get(element)
+      return lastItems.delete(element) ? [withoutReplaced(child.type, last, child.value)] : []
+    })
+  }
+  const fields = Object.entries(live as JsonMap).flatMap(([name, value]) => {
+    const child = sent.get(fieldElement(name))
+    if (!child || child.type.shape === 'leaf') return [[name, value]]
+    const hasSameForm = isMap(value) === isMap(child.value) && Array.isArray(value) === Array.isArray(child.value)
+    return hasSameForm ? [[name, withoutReplaced(child.type, value, child.value)]] : []
+  })
+  return Object.fromEntries(fields)
+}
