@@ -80,7 +80,8 @@ export function violatingPods(pods: readonly Pod[], budgets: readonly PodDisrupt
  *     A (3 CPUs), B (1)         → only A
  *
  * @param check whether the new pod fits beside the pods of a NodeInfo. It runs all filters, not only the one for
- *   resources. You may assume that if the new pod fits, it still fits after another pod is removed.
+ *   resources. You may assume that if the new pod fits, it still fits after another pod is removed. (That is not
+ *   true of a pod to which it has a required affinity. As in kube-scheduler, you need not find room in that case.)
  *
  * @lab 3.10 Select the victims on a node
  */

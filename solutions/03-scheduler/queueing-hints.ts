@@ -22,7 +22,7 @@ import { podRequests } from './pod-requests.ts'
 
 /**
  * A node was added (no `before`), changed or deleted (no `after`). Or the same happened to a pod on a node; a pod that has
- * finished counts as deleted.
+ * finished counts as deleted. A deleted pod may have no `spec.nodeName`, and still free the room that was kept for it.
  */
 export type ClusterChange =
   | { readonly kind: 'Node'; readonly before?: Node | undefined; readonly after?: Node | undefined }

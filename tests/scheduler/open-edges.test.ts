@@ -1,5 +1,5 @@
 /** Inputs for which the tests of lab 3 accept several answers. Here, the solution keeps to that of kube-scheduler 1.32. */
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import type { Pod, PodDisruptionBudget } from '#kit/api/objects.ts'
 import { fitsResources } from '#scheduler/filters/resources.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
@@ -7,6 +7,9 @@ import { termSelects } from '#scheduler/pod-affinity-terms.ts'
 import { selectVictims } from '#scheduler/preemption.ts'
 import { leastAllocatedScore } from '#scheduler/scores/least-allocated.ts'
 import { normalizeScores } from '#scheduler/scores/normalize.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
+
+beforeEach(() => onlyForOurSolution(3, 'the answer of kube-scheduler for this input'))
 
 const web = (priority: number): Pod => ({
   metadata: { name: `web-${priority}`, namespace: 'default', labels: { app: 'web' } },

@@ -104,3 +104,19 @@ it('the free resources are also kept after a restart of the scheduler', async ()
   expect(await until('important', isBound, AFTER_BACKOFF_MS)).toMatchObject({ spec: { nodeName: 'n1' } })
   expect(get('late')).not.toHaveProperty('spec.nodeName')
 })
+
+it.each([
+  ['victim', 'other'],
+  ['other', 'victim'],
+])('of two equal pods, %s is evicted if it has started after %s', async (young, old) => {
+  await createNode('n2')
+  await createPod('other', 'low')
+  await until('other', isBound, AFTER_BACKOFF_MS)
+  const start = (name: string, startTime: string) =>
+    cluster.client.update(resources.pods, { ...get(name), status: { ...get(name).status, startTime } }, 'status')
+  await start(old, '2026-01-01T00:00:00Z')
+  await start(young, '2026-01-01T00:10:00Z')
+  await createPod('important', 'high')
+  await cluster.run(AT_ONCE_MS)
+  expect([old, young].filter((name) => isLeaving(get(name)))).toEqual([young])
+})

@@ -92,6 +92,9 @@ class PodHandlers {
     else if (podSchedulingProperties(pod) !== podSchedulingProperties(previous)) {
       cache.setPod(pod)
       moves.movePodsHelpedBy({ kind: 'Pod', before: previous, after: pod })
+    } else if (pod.status?.startTime !== previous.status?.startTime) {
+      // Keeps the promise that preemption knows how long each pod has run. No waiting pod is helped by that.
+      cache.setPod(pod)
     }
   }
 

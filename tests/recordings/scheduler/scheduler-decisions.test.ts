@@ -8,6 +8,7 @@ import type { NodeInfo, NodeRejection, ScoreCard } from '#kit/contracts/scheduli
 import { NodeCache } from '#scheduler/cache.ts'
 import { findCandidate } from '#scheduler/given/preemption/dry-run.ts'
 import { schedulePod } from '#scheduler/scheduling-cycle.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { recordedLines } from '../files.ts'
 
 interface Situation {
@@ -19,9 +20,14 @@ interface Situation {
     readonly node?: string
     readonly unschedulable?: string
     /** By node, then by plugin. Absent when fewer than two nodes were feasible. */
-    readonly weightedScores?: Readonly<Record<string, Readonly<Record<string, number>>>>
+    readonly weightedScores?: Scores
   }
 }
+
+type Scores = Readonly<Record<string, Readonly<Record<string, number>>>>
+
+/** A score of 0 and a missing score lead to the same decision. */
+const WITH_ZEROS = 'scores with zeros'
 
 describe('decisions of kube-scheduler 1.32', () => {
   const situations = recordedLines<Situation>('kube-scheduler-decisions.jsonl')
@@ -30,17 +36,24 @@ describe('decisions of kube-scheduler 1.32', () => {
 
   it(`are the same as ours in ${plain.length} situations without pod affinity and topology spread`, () => {
     expect(plain.length).toBeGreaterThan(100)
-    expect(plain.flatMap(differences)).toEqual([])
+    expectSameDecisions(plain)
   })
 
   it(`are the same as ours in ${unspread.length} situations without topology spread`, () => {
-    expect(unspread.flatMap(differences)).toEqual([])
+    expectSameDecisions(unspread)
   })
 
   it(`are the same as ours in all ${situations.length} situations`, () => {
-    expect(situations.flatMap(differences)).toEqual([])
+    expectSameDecisions(situations)
   })
 })
+
+function expectSameDecisions(situations: readonly Situation[]): void {
+  const found = situations.flatMap(differences)
+  expect(found.filter((difference) => !difference.includes(WITH_ZEROS))).toEqual([])
+  onlyForOurSolution(3, 'that a plugin has no opinion exactly when it has none in kube-scheduler')
+  expect(found).toEqual([])
+}
 
 function differences({ id, nodes, existing, pod, upstream }: Situation): string[] {
   const cache = new NodeCache()
@@ -56,11 +69,10 @@ function differences({ id, nodes, existing, pod, upstream }: Situation): string[
   }
   compare('message', message, upstream.unschedulable)
   if (!decision.scheduled) return found
-  compare(
-    'scores',
-    decision.scores && scoresByNode(decision.scores),
-    upstream.weightedScores && sorted(upstream.weightedScores),
-  )
+  const ours = decision.scores && sorted(scoresByNode(decision.scores))
+  const theirs = upstream.weightedScores && sorted(upstream.weightedScores)
+  compare('scores', ours && withoutZeros(ours), theirs && withoutZeros(theirs))
+  compare(WITH_ZEROS, ours, theirs)
   const best = decision.scores ? bestOf(decision.scores) : [decision.nodeName]
   if (upstream.node && !best.includes(upstream.node))
     found.push(`${id} best: ours ${best}, upstream's ${upstream.node}`)
@@ -72,12 +84,10 @@ function messageAfterPreemption(pod: Pod, nodes: readonly NodeInfo[], rejections
   return candidate ? `${message} It would preempt pods on ${candidate.nodeName}.` : message
 }
 
-function scoresByNode({ nodes, byPlugin }: ScoreCard): unknown {
+function scoresByNode({ nodes, byPlugin }: ScoreCard): Scores {
   const plugins = Object.entries(byPlugin)
-  return sorted(
-    Object.fromEntries(
-      nodes.map((node, n) => [node, Object.fromEntries(plugins.map(([plugin, scores]) => [plugin, scores[n]!]))]),
-    ),
+  return Object.fromEntries(
+    nodes.map((node, n) => [node, Object.fromEntries(plugins.map(([plugin, scores]) => [plugin, scores[n]!]))]),
   )
 }
 
@@ -85,10 +95,14 @@ function bestOf({ nodes, totals }: ScoreCard): string[] {
   return nodes.filter((_, n) => totals[n] === Math.max(...totals))
 }
 
-function sorted(scores: Readonly<Record<string, Readonly<Record<string, number>>>>): unknown {
+function sorted(scores: Scores) {
   return Object.keys(scores)
     .sort()
-    .map((node) => [node, Object.entries(scores[node]!).sort()])
+    .map((node) => [node, Object.entries(scores[node]!).sort()] as const)
+}
+
+function withoutZeros(scores: ReturnType<typeof sorted>): unknown {
+  return scores.map(([node, plugins]) => [node, plugins.filter(([, score]) => score !== 0)])
 }
 
 function usesSpread({ pod }: Situation): boolean {

@@ -28,6 +28,8 @@ export const podAffinityScore: ScorePlugin = {
  * The sums are scaled to 0 for the lowest and 100 for the highest, rounded down: [5, 1, −5] becomes [100, 60, 0]. Equal sums
  * all become 0. Undefined if no term selects any pod.
  *
+ * @param all the nodes whose pods can matter. Other nodes may be missing, even feasible ones.
+ *
  * @lab 3.8 Score by preferred affinity
  */
 export function podAffinityScores(
