@@ -67,7 +67,8 @@ export interface ClusterOptions {
   readonly leaderElection?: boolean
   /**
    * Whether the scheduler spreads the pods of a workload that has no constraints of its own. Moves that were recorded
-   * without it need the same choice, because it also changes the generated names. Default: true.
+   * without it need the same choice, because it also changes the generated names. For the same reason, the scheduler
+   * then also `ignoresStartTimes`. Default: true.
    */
   readonly spreadsByDefault?: boolean
   /** At least so many of the newest writes are kept. Default: all. */

@@ -42,17 +42,19 @@ const KUBELET_PORT = 10_250
 /** Each start is a new candidate. */
 const candidate = (context: ComponentContext) => ({ ...context, identity: `${context.name}_${context.entropy.uuid()}` })
 
-function schedulerWith(profile: Profile): StartComponent {
+function schedulerWith(profile: Profile, { ignoresStartTimes = false } = {}): StartComponent {
   return (context) => {
-    const lead = () => startScheduler({ ...context, profiles: [profile], random: context.entropy.random })
+    const lead = () =>
+      startScheduler({ ...context, profiles: [profile], ignoresStartTimes, random: context.entropy.random })
     return context.leaderElect ? runAsLeader({ ...candidate(context), component: 'kube-scheduler', lead }) : lead()
   }
 }
 
-export const startSchedulerWithoutSpreading: StartComponent = schedulerWith({
-  ...DEFAULT_PROFILE,
-  args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } },
-})
+/** The scheduler with which incidents and the oldest links were recorded. */
+export const startSchedulerWithoutSpreading: StartComponent = schedulerWith(
+  { ...DEFAULT_PROFILE, args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } } },
+  { ignoresStartTimes: true },
+)
 
 export const CLIENT_PROGRAMS: Readonly<
   Record<Exclude<Program, 'etcd' | 'kube-apiserver' | 'cluster-dns' | 'container-runtime'>, StartComponent>

@@ -35,6 +35,8 @@ export interface EventHandlerOptions {
   readonly events: EventRecorder
   readonly moves: QueueMoves
   readonly profiles: readonly Profile[]
+  /** As in `SchedulerOptions`. */
+  readonly ignoresStartTimes: boolean
   /** Wakes the scheduling loop. */
   wake(): void
 }
@@ -86,13 +88,13 @@ class PodHandlers {
   }
 
   update(pod: Stored<Pod>, previous?: Stored<Pod>): void {
-    const { cache, moves } = this.#options
+    const { cache, moves, ignoresStartTimes } = this.#options
     if (!pod.spec?.nodeName) this.#addToQueue(pod, previous)
     else if (!previous?.spec?.nodeName) this.#addToCache(pod)
     else if (podSchedulingProperties(pod) !== podSchedulingProperties(previous)) {
       cache.setPod(pod)
       moves.movePodsHelpedBy({ kind: 'Pod', before: previous, after: pod })
-    } else if (pod.status?.startTime !== previous.status?.startTime) {
+    } else if (!ignoresStartTimes && pod.status?.startTime !== previous.status?.startTime) {
       // Keeps the promise that preemption knows how long each pod has run. No waiting pod is helped by that.
       cache.setPod(pod)
     }
