@@ -54,7 +54,7 @@ export class CodeLoader {
   #lastBundling: Promise<unknown> = Promise.resolve()
   /** The restarts that are under way. */
   readonly #restarts = new Set<{ beganMs: number }>()
-  /** The components that `stopUntilNextLoad` has stopped. Those that the learner has stopped stay down. */
+  /** The components that `pause` has stopped. Those that the learner has stopped stay down. */
   readonly #paused = new Set<string>()
 
   constructor(directory: ClusterDirectory, options: CodeOptions, started: StartedComponents) {
@@ -75,13 +75,24 @@ export class CodeLoader {
     return this.#texts
   }
 
-  /** Returns false if the component does not run, or if it has been stopped in this way since the last load. */
-  stopUntilNextLoad(name: string): boolean {
+  /** Stops the component until the next load, or until `resume`. Returns false if it does not run, or is paused already. */
+  pause(name: string): boolean {
     const { supervisor } = this.#started
     if (supervisor.state().components[name]?.pid === undefined || this.#paused.has(name)) return false
     this.#paused.add(name)
     supervisor.stopComponent(name, 'SIGKILL')
     return true
+  }
+
+  /**
+   * Starts the paused components again, and returns a sentence about each.
+   * @param except those that the caller restarts itself
+   */
+  resume(except: readonly string[] = []): string[] {
+    const resumed = [...this.#paused].filter((name) => !except.includes(name) && this.#isStopped(name))
+    this.#paused.clear()
+    for (const name of resumed) this.#started.supervisor.startComponent(name)
+    return resumed.map((name) => `${name} runs again.`)
   }
 
   /** Those of the changed files that some program contains. */
@@ -104,11 +115,8 @@ export class CodeLoader {
     this.#lastBundling = bundling.catch(() => {})
     const programs = await bundling
     const paused = [...this.#paused]
-    this.#paused.clear()
     const changed = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
-    const resumed = paused.filter((name) => !changed.includes(name) && this.#isStopped(name))
-    for (const name of resumed) this.#started.supervisor.startComponent(name)
-    const resumptions = resumed.map((name) => `${name} runs again.`)
+    const resumptions = this.resume(changed)
     if (programs.length === 0) {
       return {
         message: ['No component of this cluster contains this code.', ...resumptions].join(' '),

@@ -1,4 +1,4 @@
-/** Whether the loaded code of a lab is wrong. A save tests only the steps of its files, and a start may test none. */
+/** What the tests say about the loaded code of a lab. A save tests only the steps of its files, and a start may test none. */
 import { readCatalog } from '#course/catalog.ts'
 import { editedFiles } from '#course/runner/parts/parts.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -8,45 +8,51 @@ import { differences } from './file-changes.ts'
 import { runTests } from './run-tests.ts'
 import { createScreen } from './screen.ts'
 
+export type Verdict =
+  /** Not all of its tests have run, and none is running. */
+  | 'untested'
+  | 'testing'
+  | 'right'
+  | 'wrong'
+  /** The files on the disk are not the loaded ones, or the tests have ended without a clear result. */
+  | 'untestable'
+
+/** It calls `onMistake` at once, because pods may be multiplying while it searches for the mistake's cause. */
+export type TestRun = (onMistake: () => void) => Promise<Verdict>
+
 /** One load of the learner's code. */
-export interface LoadedLab {
-  /** This may have to run the tests, so ask only when it matters. */
-  hasMistake(): Promise<boolean>
-}
+export class LoadedLab {
+  #verdict: Verdict = 'untested'
+  #nextSave: AbortSignal | undefined
 
-/** Resolves at the first mistake, because pods may be multiplying while the run searches for its cause. */
-export function findsMistake(run: (onMistake: () => void) => Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve) => {
-    const end = () => resolve(false)
-    run(() => resolve(true)).then(end, end)
-  })
-}
-
-/**
- * Runs the tests of all edited files at the first question, and shows nothing of them.
- *
- * @param untilNextSave returns a signal that the next save aborts
- */
-export function testWhenAsked(lab: number, loader: CodeLoader, untilNextSave: () => AbortSignal): LoadedLab {
-  let answer: Promise<boolean> | undefined
-
-  async function test(): Promise<boolean> {
-    const signal = untilNextSave()
-    const unloaded = differences(await loader.loadedTexts(), readOwnTexts(String(lab)))
-    // The tests read the disk, so they can speak only about code that is both saved and loaded.
-    const isOnDisk = !unloaded.some((path) => path.startsWith(ownFolder(lab)))
-    const files = editedFiles(repositoryRoot, readCatalog().find(({ number }) => number === lab)!)
-    const screen = createScreen(() => {})
-    const hasMistake =
-      isOnDisk && (await findsMistake((onMistake) => runTests({ lab, files, screen, signal, onMistake })))
-    if (!hasMistake && (!isOnDisk || signal.aborted)) answer = undefined
-    return hasMistake
+  /** Only `right` and `wrong` outlast a save, which ends the tests and changes the disk. */
+  get verdict(): Verdict {
+    return this.#isDecided() || !this.#nextSave?.aborted ? this.#verdict : 'untested'
   }
 
-  return {
-    hasMistake() {
-      answer ??= test().catch(() => false)
-      return answer
-    },
+  /** Starts the run, and takes its verdict. @param nextSave aborts at the next save */
+  async follow(run: TestRun, nextSave: AbortSignal): Promise<void> {
+    const note = (verdict: Verdict) => {
+      if (!this.#isDecided() && !nextSave.aborted) this.#verdict = verdict
+    }
+    this.#nextSave = nextSave
+    note('testing')
+    note(await run(() => note('wrong')).catch((): Verdict => 'untestable'))
+  }
+
+  #isDecided(): boolean {
+    return this.#verdict === 'right' || this.#verdict === 'wrong'
+  }
+}
+
+/** Runs the tests of all edited files, and shows nothing of them. */
+export function testWholeLab(lab: number, loader: CodeLoader, signal: AbortSignal): TestRun {
+  return async (onMistake) => {
+    const unloaded = differences(await loader.loadedTexts(), readOwnTexts(String(lab)))
+    // The tests read the disk, so they can speak only about code that is both saved and loaded.
+    if (unloaded.some((path) => path.startsWith(ownFolder(lab)))) return 'untestable'
+    const files = editedFiles(repositoryRoot, readCatalog().find(({ number }) => number === lab)!)
+    const { hasPassed } = await runTests({ lab, files, screen: createScreen(() => {}), signal, onMistake })
+    return hasPassed ? 'right' : 'untestable'
   }
 }

@@ -12,10 +12,11 @@ it('names a node when it becomes full, and does not count pods that have ended',
   expect(warningsFor(pods(30, 'node-1'))).toEqual([])
 })
 
-it('warns once above 100 pods, also where nodes have no lower limit', () => {
+it('warns above 100 pods, also where nodes have no lower limit, and again after the number has fallen', () => {
   const warningsFor = createPodWarnings(false)
-  const warnings = [100, 101, 3, 200].map((count) => warningsFor(pods(count, 'node-1')))
-  expect(warnings).toEqual([[], [expect.stringContaining('more than 100 pods')], [], []])
+  const warnings = [100, 101, 99, 102, 3, 200].map((count) => warningsFor(pods(count, 'node-1')))
+  const warning = expect.stringContaining('more than 100 pods')
+  expect(warnings).toEqual([[], [warning], [], [], [], [warning]])
 })
 
 it('says once for each controller that a node refuses its pods, and why', () => {

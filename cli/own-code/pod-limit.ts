@@ -40,7 +40,7 @@ export function watchPodCount(
 export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => string[] {
   let fullNodes: string[] = []
   let refusedOwners = new Map<string, Pod>()
-  let hasWarnedOfMany = false
+  let hadMany = false
   return (pods) => {
     const before = fullNodes
     fullNodes = hasLimit ? findFullNodes(pods) : []
@@ -50,8 +50,10 @@ export function createPodWarnings(hasLimit: boolean): (pods: readonly Pod[]) => 
     const ownersBefore = refusedOwners
     refusedOwners = findRefusedOwners(pods)
     for (const [owner, pod] of refusedOwners) if (!ownersBefore.has(owner)) warnings.push(describeRefusal(pod))
-    if (pods.length > MANY_PODS && !hasWarnedOfMany) {
-      hasWarnedOfMany = true
+    // A number that wavers around the limit must not repeat the warning.
+    if (pods.length <= MANY_PODS / 2) hadMany = false
+    if (pods.length > MANY_PODS && !hadMany) {
+      hadMany = true
       warnings.push(
         `The cluster has more than ${MANY_PODS} pods. If you have not asked for so many, a controller may be ` +
           'creating them without end. Save a repair, or stop the cluster with Ctrl-C.',

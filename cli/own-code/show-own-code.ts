@@ -39,7 +39,8 @@ export async function showOwnCode(flags: UpFlags): Promise<Pick<BootOptions, 'te
       watchOtherSaves(labs, screen, started.stopping)
       const controllers = {
         loaded: () => watches[labs.indexOf(CONTROLLERS_LAB)]?.loaded(),
-        stopUntilNextLoad: () => loader.stopUntilNextLoad(CONTROLLERS),
+        test: () => watches[labs.indexOf(CONTROLLERS_LAB)]?.testLoaded(),
+        stopUntilNextSave: () => loader.pause(CONTROLLERS),
       }
       watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping, createRunawayGuard(controllers, screen))
     }

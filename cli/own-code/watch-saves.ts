@@ -13,7 +13,7 @@ import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import type { CodeLoader, LoadResult, Save } from './code-loader.ts'
 import { differences, nameFiles, trackChanges } from './file-changes.ts'
 import { describeLoadError } from './load-error.ts'
-import { findsMistake, type LoadedLab, testWhenAsked } from './loaded-lab.ts'
+import { LoadedLab, testWholeLab } from './loaded-lab.ts'
 import { changedFunctions } from './own-functions.ts'
 import { runTests } from './run-tests.ts'
 import type { Screen } from './screen.ts'
@@ -24,6 +24,8 @@ export interface SaveWatch {
   loadAnyway(): Promise<LoadResult | undefined>
   /** Undefined while a load is under way. */
   loaded(): LoadedLab | undefined
+  /** Starts all tests of the loaded code, for its verdict. */
+  testLoaded(): void
 }
 
 export interface WatchContext {
@@ -51,8 +53,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   const untested = new Set<string>()
   /** The texts that the last such run has tested. */
   let tested = textsAtStart
-  const untestedLab = () => testWhenAsked(lab, loader, () => current.signal)
-  let loadedLab = untestedLab()
+  let loadedLab = new LoadedLab()
   let current = new AbortController()
   /** The load that is under way. */
   let loading: Promise<LoadResult> | undefined
@@ -72,7 +73,8 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     let result: LoadResult | undefined
     try {
       if (save.changed.length === 0) {
-        if (saved.length > 0) screen.say(`\n${heading} The cluster has this code already.`)
+        if (saved.length > 0)
+          screen.say([`\n${heading} The cluster has this code already.`, ...loader.resume()].join(' '))
       } else if (testsFirst && !isForced) await loadIfTestsPass(save, saved, heading, signal)
       else {
         result = await load(save, signal)
@@ -93,7 +95,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     const result = await own.finally(() => {
       if (loading === own) loading = undefined
     })
-    if (!loading) loadedLab = untestedLab()
+    if (!loading) loadedLab = new LoadedLab()
     if (testsFirst && !started.stopping.aborted) recordAccepted(directory, lab, save.texts)
     return result
   }
@@ -120,12 +122,11 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   function testAfterLoad(save: Save, signal: AbortSignal): void {
     for (const file of save.changed) untested.add(file)
     if (untested.size === 0 || signal.aborted) return
-    const isWrong = findsMistake((onMistake) =>
-      testAndLead(save, signal, onMistake).catch((error: unknown) => sayFailure(error, signal)),
-    )
-    // A mistake may also be in a step that this save has not touched.
-    const wholeLab = loadedLab
-    loadedLab = { hasMistake: async () => (await isWrong) || wholeLab.hasMistake() }
+    void loadedLab.follow(async (onMistake) => {
+      await testAndLead(save, signal, onMistake).catch((error: unknown) => sayFailure(error, signal))
+      // A mistake may also be in a step that this save has not touched.
+      return 'untested'
+    }, signal)
   }
 
   async function testAndLead(save: Save, signal: AbortSignal, onMistake: () => void): Promise<void> {
@@ -183,6 +184,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   })
   return {
     loaded: () => (loading ? undefined : loadedLab),
+    testLoaded: () => void loadedLab.follow(testWholeLab(lab, loader, current.signal), current.signal),
     async loadAnyway() {
       const earlier = await loading?.catch(() => undefined)
       // A save just before the request is part of it, and no newer one.
