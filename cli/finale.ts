@@ -48,7 +48,7 @@ export async function main(args: string[]): Promise<number> {
   const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
   const manifest = readShopManifest(repositoryRoot)
   await demandDocker(createEngineClient())
-  await emptyDirectory(clusterDirectory(name))
+  const lockLost = await emptyDirectory(clusterDirectory(name))
   const components = await judgeOwnComponents(repositoryRoot)
   console.log(whoseComponents(components, manifest))
   const own = components.filter(({ state }) => state === 'finished')
@@ -56,7 +56,7 @@ export async function main(args: string[]): Promise<number> {
   const flags = { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) }
 
   surviveClosedTerminal()
-  const cluster = createCluster(flags)
+  const cluster = createCluster({ ...flags, lockLost })
   const interruption = stopOnSignal(cluster, 'Stopping the cluster …')
   const failure = await Promise.race([
     present(cluster, flags, manifest).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
@@ -86,14 +86,15 @@ async function demandDocker(docker: Dockerode): Promise<void> {
 }
 
 /** The learner's etcd may not be able to read what ours has written. Only the data of an earlier finale is deleted. */
-async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
+async function emptyDirectory(directory: ClusterDirectory): Promise<AbortSignal> {
   const { name, root } = directory
   const marker = join(root, 'finale')
   await demandRightsFor(directory)
   // This process keeps the lock until it exits.
   const lock = await lockCluster(directory, 'supervisor')
   if ('holder' in lock) {
-    if (lock.holder.role === 'command') throw new UsageError(describeHolder(directory, lock.holder))
+    const { role, elsewhere } = lock.holder
+    if (role === 'command' || elsewhere !== undefined) throw new UsageError(describeHolder(directory, lock.holder))
     throw new UsageError(`The cluster "${name}" is running already. Stop it: npm run cluster -- down${nameFlag(name)}`)
   }
   if (hasCluster(directory) && !existsSync(marker)) {
@@ -105,6 +106,7 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
   for (const path of contentsOf(directory)) rmSync(path, { recursive: true, force: true })
   claimDirectory(directory, true)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
+  return lock.lost
 }
 
 /** Returns why there is no page, or undefined if there is one. */

@@ -94,11 +94,13 @@ async function up(flags: UpFlags): Promise<number> {
   }
   // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
   claimDirectory(directory, isAllSmall(flags.small))
-  return flags.detach ? bootDetached(flags) : bootHere(flags)
+  if (!flags.detach) return bootHere({ ...flags, lockLost: lock.lost })
+  lock.stopRefreshing()
+  return bootDetached(flags)
 }
 
 async function whyNotAgain(directory: ClusterDirectory, holder: Holder): Promise<string> {
-  if (holder.role === 'command') return describeHolder(directory, holder)
+  if (holder.role === 'command' || holder.elsewhere !== undefined) return describeHolder(directory, holder)
   const { name } = directory
   const state = await runningState(directory)
   return [

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
-import { LOCK_FILE } from '#kit/system/folder-lock.ts'
 import { isJunk } from '#kit/system/junk-files.ts'
+import { LOCK_FILE } from '#kit/system/lock-file.ts'
 import { listSome } from '../../checker/grade/change-questions.ts'
 import { decisionsFile, type Flags } from './flags.ts'
 

@@ -24,7 +24,8 @@ import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
   await demandRightsFor(directory)
-  if ((await holderOf(directory))?.role === 'supervisor') console.error(`Stopping the cluster "${name}" …`)
+  const holder = await holderOf(directory)
+  if (holder?.role === 'supervisor' && holder.elsewhere === undefined) console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
   const command = startCommand(directory)
   const start = `"${isCriRuntime(readState(directory)?.runtime) ? asOwner(command) : command}"`

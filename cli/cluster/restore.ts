@@ -21,7 +21,8 @@ export async function restore({ name, isNamed }: { name: string; isNamed: boolea
   const lock = await lockCluster(directory, 'command')
   const isRunning = () => new UsageError(`The cluster "${name}" is running. Stop it first: ${commandFor(name, 'down')}`)
   if ('holder' in lock) {
-    throw lock.holder.role === 'supervisor' ? isRunning() : new UsageError(describeHolder(directory, lock.holder))
+    const runsHere = lock.holder.role === 'supervisor' && lock.holder.elsewhere === undefined
+    throw runsHere ? isRunning() : new UsageError(describeHolder(directory, lock.holder))
   }
   try {
     if ((await orphanedComponents(directory)).length > 0) throw isRunning()

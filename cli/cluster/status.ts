@@ -14,7 +14,7 @@ import { lastStartOf } from '#cluster/data/last-start.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { readLayout } from '#cluster/network/layout.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
-import { holderOfLock } from '#cluster/processes/cluster-lock.ts'
+import { describeHolder, livingHolderOfLock } from '#cluster/processes/cluster-lock.ts'
 import { orphanedComponents, readState, runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
 import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
@@ -67,7 +67,8 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
 }
 
 async function notRunning(directory: ClusterDirectory): Promise<string> {
-  const holder = holderOfLock(directory)
+  const holder = await livingHolderOfLock(directory)
+  if (holder?.elsewhere !== undefined) return describeHolder(directory, holder)
   if (holder?.role === 'supervisor') {
     return `The cluster "${directory.name}" is starting (process ${holder.pid}). The terminal of that start says what it waits for.`
   }

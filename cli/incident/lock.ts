@@ -9,13 +9,13 @@ const RETRY_MS = 200
 /** Waits for as long as another command has the lock. */
 export async function withLock<Result>(work: () => Promise<Result>): Promise<Result> {
   mkdirSync(FOLDER, { recursive: true, mode: 0o700 })
-  let lock = tryToLock(FOLDER)
-  if ('holderPid' in lock)
+  let lock = await tryToLock(FOLDER)
+  if ('holder' in lock)
     console.error('Another terminal is starting or stopping an incident. This command waits for it.')
-  while ('holderPid' in lock) {
+  while ('holder' in lock) {
     // Two commands that have given way to each other must not try again at the same moment.
     await sleep(RETRY_MS * (1 + Math.random()))
-    lock = tryToLock(FOLDER)
+    lock = await tryToLock(FOLDER)
   }
   try {
     return await work()

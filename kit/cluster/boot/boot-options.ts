@@ -49,6 +49,8 @@ export interface BootOptions {
   readonly auditPolicyFile?: string | undefined
   /** All components in this process, which must have been started with the same `mine`. */
   readonly inProcess?: boolean | undefined
+  /** Aborts if the caller has lost the cluster's lock. The components are then killed at once. */
+  readonly lockLost?: AbortSignal | undefined
   /** Where `.cluster/` lies; the working directory unless a test says otherwise. */
   readonly base?: string | undefined
 }

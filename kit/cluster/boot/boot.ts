@@ -58,6 +58,8 @@ export interface Cluster {
 }
 
 const FOLDER_CHECK_MS = 500
+const LOCK_IS_GONE =
+  "The cluster's lock has been removed, so another start may have changed its data meanwhile. Start the cluster again."
 
 export function createCluster(options: BootOptions): Cluster {
   const directory = clusterDirectory(options.name, options.base)
@@ -130,6 +132,7 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   boot.journal.wayBack = wayBack
 
   report('components')
+  if (options.lockLost?.aborted) throw new Error(LOCK_IS_GONE)
   const startedMs = await (host?.now() ?? Date.now())
   await steps.run(() => startComponents(boot, layout, machines))
   const checking = machines.tryPods && steps.run(machines.tryPods)
@@ -151,8 +154,11 @@ function bundleIfNeeded({ options, directory, texts, steps }: Boot): Promise<voi
 }
 
 /** The components know their files by their paths, so they cannot follow a folder that is renamed. */
-function stopWithFolder({ directory, steps, giveUp }: Boot): void {
-  const timer = setInterval(() => isGone(directory.root) && giveUp(folderIsGone(directory)), FOLDER_CHECK_MS).unref()
+function stopWithFolder({ options, directory, steps, giveUp }: Boot): void {
+  const timer = setInterval(() => {
+    if (isGone(directory.root)) giveUp(folderIsGone(directory))
+    else if (options.lockLost?.aborted) giveUp(LOCK_IS_GONE)
+  }, FOLDER_CHECK_MS).unref()
   steps.onStop(() => clearInterval(timer))
 }
 

@@ -83,6 +83,7 @@ function startProcesses(
     onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
   })
   steps.onStop(() => supervisor.stop())
+  options.lockLost?.addEventListener('abort', () => supervisor.kill())
   controlSocket?.onComponentRequest((action, name) => supervisor[`${action}Component`](name))
   controlSocket?.onPowerRequest((power, node) =>
     power === 'off' ? supervisor.powerOff(node) : supervisor.powerOn(node),

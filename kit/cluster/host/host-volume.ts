@@ -16,8 +16,8 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { LOCK_FILE } from '#kit/system/folder-lock.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
+import { LOCK_FILE } from '#kit/system/lock-file.ts'
 import {
   type ClusterDirectory,
   checkAccess,

@@ -23,7 +23,7 @@ export async function stopSupervisor(directory: ClusterDirectory): Promise<{ was
   for (;;) {
     await demandRightsFor(directory)
     const holder = await holderOf(directory)
-    if (holder?.role === 'supervisor') {
+    if (holder?.role === 'supervisor' && holder.elsewhere === undefined) {
       await endSupervisor(directory, holder.pid)
       endedPid = holder.pid
     } else if (holder && Date.now() > deadlineMs) {
@@ -32,6 +32,7 @@ export async function stopSupervisor(directory: ClusterDirectory): Promise<{ was
     // If it fails, this call has waited a moment.
     const lock = await lockCluster(directory, 'command', endedPid).catch(unlessDiskIsFull)
     if ('release' in lock) return { wasRunning: endedPid !== undefined, release: lock.release }
+    if (lock.holder.elsewhere !== undefined) throw new Error(describeHolder(directory, lock.holder))
   }
 }
 

@@ -3,12 +3,14 @@
  *
  * The supervisor holds the lock from its first moment to its last, also while a start still waits for tests. A command
  * that changes the files of a stopped cluster holds it, too. So two processes never work on the same data. A lock ends
- * with its process, so a crash leaves nothing that blocks.
+ * with its process, so a crash leaves nothing that blocks. Only one from another container or machine takes a minute to
+ * expire: see `folder-lock.ts`.
  */
 import { existsSync, mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { LOCK_FILE, type LockHolder, lockHolders, tryToLock } from '#kit/system/folder-lock.ts'
+import { describeProcess, type Lock, lockHolders, tryToLock, watchLock } from '#kit/system/folder-lock.ts'
+import { LOCK_FILE, type LockHolder, lockFileOf } from '#kit/system/lock-file.ts'
 import { type ClusterDirectory, checkAccess, nameFlag } from '../data/cluster-directory.ts'
 import { isSameFolder } from '../data/other-folders.ts'
 import { runningState } from './running-state.ts'
@@ -19,9 +21,18 @@ export type Role = 'supervisor' | 'command'
 export interface Holder {
   readonly pid: number
   readonly role: Role
+  /** The host name, if it is in another container or on another machine. Its id then means nothing here. */
+  readonly elsewhere?: string | undefined
+  /** The cluster's folder, as a holder elsewhere sees it. */
+  readonly folder?: string | undefined
 }
 
-export type ClusterLock = { readonly release: () => void } | { readonly holder: Holder }
+export interface HeldLock extends Lock {
+  /** Aborts if the lock is gone. If another process has it, this one exits directly after the listeners. */
+  readonly lost: AbortSignal
+}
+
+export type ClusterLock = HeldLock | { readonly holder: Holder }
 
 /** What a holder writes into its lock. */
 interface Note {
@@ -34,17 +45,24 @@ const LONGEST_PAUSE_MS = 100
 
 /** The other process that has this cluster, if there is one. Throws if the folder belongs to another user. */
 export async function holderOf(directory: ClusterDirectory): Promise<Holder | undefined> {
-  return (await supervisorInState(directory)) ?? holderOfLock(directory)
+  return holderOfLock(directory) ?? (await supervisorInState(directory))
 }
 
 /** As `holderOf`, but it looks only at the lock. A folder that cannot be read counts as unlocked. */
 export function holderOfLock({ root }: ClusterDirectory): Holder | undefined {
   try {
     const lock = lockHolders(root).find((each) => !isCopied(each, root))
-    return lock && { pid: lock.pid, role: noteOf(lock).role ?? 'supervisor' }
+    return lock && asHolder(lock)
   } catch {
     return undefined
   }
+}
+
+/** As `holderOfLock`, but it waits to see whether a holder elsewhere is alive. */
+export async function livingHolderOfLock(directory: ClusterDirectory): Promise<Holder | undefined> {
+  const holder = holderOfLock(directory)
+  if (holder?.elsewhere === undefined) return holder
+  return (await watchLock(directory.root, holder)) === 'refreshed' ? holder : undefined
 }
 
 /**
@@ -61,28 +79,37 @@ export async function lockCluster(
   const { root } = directory
   checkAccess(directory)
   const note = JSON.stringify({ role, folder: root } satisfies Note)
-  const isVoid = (lock: LockHolder) => lock.pid === predecessorPid || isCopied(lock, root)
+  const isPredecessor = ({ pid, elsewhere }: LockHolder) => pid === predecessorPid && elsewhere === undefined
+  const isVoid = (lock: LockHolder) => isPredecessor(lock) || isCopied(lock, root)
+  const loss = new AbortController()
+  const onLost = () => giveWay(directory, loss)
   for (let attempt = 1; ; attempt++) {
     mkdirSync(dirname(root), { recursive: true })
     mkdirSync(root, { recursive: true, mode: 0o700 })
-    const lock = tryToLock(root, { note, isVoid })
+    const lock = await tryToLock(root, { note, isVoid, onLost })
     if ('release' in lock) {
       const release = releaseOnExit(root, lock.release)
       const holder = await supervisorInState(directory)
-      if (!holder || holder.pid === predecessorPid) return { release }
+      if (!holder || holder.pid === predecessorPid) return { ...lock, release, lost: loss.signal }
       release()
       return { holder }
     }
-    if (attempt === ATTEMPTS) return { holder: holderOfLock(directory) ?? { pid: lock.holderPid, role: 'command' } }
+    if (attempt === ATTEMPTS || lock.holder.elsewhere !== undefined) return { holder: asHolder(lock.holder) }
     // Two processes that try at the same moment may both fail.
     await sleep(Math.random() * LONGEST_PAUSE_MS)
   }
 }
 
 /** Why a command cannot have the cluster now, and what to do. */
-export function describeHolder({ name }: ClusterDirectory, { pid, role }: Holder): string {
-  if (role === 'command') {
-    return `Another command is changing the cluster "${name}" (process ${pid}). Try again when it has ended.`
+export function describeHolder({ name }: ClusterDirectory, holder: Holder): string {
+  if (holder.role === 'command') {
+    return `Another command is changing the cluster "${name}" (${describeProcess(holder)}). Try again when it has ended.`
+  }
+  if (holder.elsewhere !== undefined) {
+    return (
+      `The cluster "${name}" is running elsewhere, as ${describeProcess(holder)}, from ${holder.folder}. ` +
+      `Use it there, or stop it there: npm run cluster -- down${nameFlag(name)}`
+    )
   }
   return `The cluster "${name}" is running. Stop it first: npm run cluster -- down${nameFlag(name)}`
 }
@@ -97,6 +124,24 @@ export function contentsOf({ root }: ClusterDirectory): string[] {
 async function supervisorInState(directory: ClusterDirectory): Promise<Holder | undefined> {
   const pid = (await runningState(directory))?.supervisorPid
   return pid === undefined || pid === process.pid ? undefined : { pid, role: 'supervisor' }
+}
+
+/** The files and containers belong to the new holder now, so this process must not even clean up. */
+function giveWay(directory: ClusterDirectory, loss: AbortController): void {
+  loss.abort()
+  const successor = holderOfLock(directory)
+  if (!successor) return
+  console.error(
+    `\nThe cluster "${directory.name}" was taken over by ${describeProcess(successor)} while this process was ` +
+      'paused. So this one has killed its components, and ends.',
+  )
+  process.exit(1)
+}
+
+function asHolder(lock: LockHolder): Holder {
+  const { pid, elsewhere } = lock
+  const { role = 'supervisor', folder } = noteOf(lock)
+  return elsewhere === undefined ? { pid, role } : { pid, role, elsewhere, folder }
 }
 
 function releaseOnExit(root: string, releaseLock: () => void): () => void {
@@ -117,7 +162,7 @@ function releaseOnExit(root: string, releaseLock: () => void): () => void {
 /** A copy of a cluster's folder has a copy of its lock, whose process belongs to the original. */
 function isCopied(lock: LockHolder, root: string): boolean {
   const { folder = root } = noteOf(lock)
-  return !isSameFolder(folder, root) && existsSync(join(folder, `.running-${lock.pid}`))
+  return !isSameFolder(folder, root) && existsSync(lockFileOf(folder, lock.pid))
 }
 
 function noteOf({ note }: LockHolder): Note {

@@ -11,7 +11,8 @@ import { orphanedComponents, readState } from './running-state.ts'
 export async function demandRightsFor(directory: ClusterDirectory): Promise<void> {
   // Windows has no user ids, and no sudo.
   if (!process.getuid?.()) return
-  const processes = [await holderOf(directory), ...(await orphanedComponents(directory))]
+  const holder = await holderOf(directory)
+  const processes = [holder?.elsewhere === undefined && holder, ...(await orphanedComponents(directory))]
   const hasForeignProcess = processes.some((each) => each && belongsToOtherUser(each.pid))
   if (!hasForeignProcess && !isCriRuntime(readState(directory)?.runtime)) return
   throw new Error(

@@ -93,6 +93,19 @@ it.runIf(process.platform !== 'win32')('a supervisor of an earlier release, with
   expect(await exit).toEqual([null, 'SIGTERM'])
 })
 
+it.runIf(process.platform !== 'win32')(
+  'the supervisor of another cluster is not taken for one that has crashed',
+  async () => {
+    const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
+    await expect.poll(() => runningState(directory)).toBeDefined()
+    const startedAt = '2020-01-01T00:00:00.000Z'
+    for (const supervisorPid of [supervisor.pid, process.pid]) {
+      writeJsonFile(directory.stateFile, { supervisorPid, startedAt, components: {} })
+      expect(await runningState(directory)).toBeUndefined()
+    }
+  },
+)
+
 it.runIf(process.getuid)('a cluster of another user is not taken for one that does not run', async () => {
   const base = mkdtempSync(join(tmpdir(), 'another-user-'))
   onTestFinished(() => rmSync(base, { recursive: true }))

@@ -1,6 +1,8 @@
 /** Which processes of a cluster run. Nothing here talks to Docker, so that commands which only look start quickly. */
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { readLock } from '#kit/system/lock-file.ts'
+import { startTimeMs } from '#kit/system/process-identity.ts'
 import { commandLine } from '#kit/system/processes.ts'
 import { listComponents, runtimeComponent } from '../components/component-list.ts'
 import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
@@ -13,7 +15,7 @@ import { isListening } from './control-socket.ts'
 export async function runningState(directory: ClusterDirectory): Promise<ClusterState | undefined> {
   checkAccess(directory)
   const state = readState(directory)
-  return state && (await hasSupervisor(state)) ? state : undefined
+  return state && (await hasSupervisor(directory, state)) ? state : undefined
 }
 
 /**
@@ -24,7 +26,7 @@ export async function orphanedComponents(
   directory: ClusterDirectory,
 ): Promise<{ readonly name: string; readonly pid: number }[]> {
   const state = readState(directory)
-  if (!state || state.container || (await hasSupervisor(state))) return []
+  if (!state || state.container || (await hasSupervisor(directory, state))) return []
   return Object.entries(state.components).flatMap(([name, { pid }]) =>
     pid !== undefined && commandLine(pid).includes(state.folder ?? directory.root) ? [{ name, pid }] : [],
   )
@@ -47,11 +49,18 @@ const SUPERVISOR_PROGRAMS = ['cli/', 'kit/workshop/cli/', '.lab/commands/'].map(
   join(repositoryRoot, folder),
 )
 
-/** Supervisors of earlier versions have no socket, and a program that cleans up temporary files may have removed it. */
-async function hasSupervisor({ supervisorPid, controlSocket }: ClusterState): Promise<boolean> {
-  if (supervisorPid === process.pid || (await isListening(controlSocket))) return true
+/** A program that cleans up temporary files may have removed the socket. */
+async function hasSupervisor({ root }: ClusterDirectory, state: ClusterState): Promise<boolean> {
+  const { supervisorPid, controlSocket, startedAt } = state
+  const lock = readLock(root, supervisorPid)
+  if (typeof lock !== 'string' && lock.elsewhere !== undefined) return false
+  // A process that is younger than the state has only got the supervisor's id.
+  const isYounger = (startMs: number | undefined) => startMs !== undefined && startMs > Date.parse(startedAt)
+  if (supervisorPid === process.pid) return !isYounger(performance.timeOrigin)
+  if (typeof lock !== 'string' || (await isListening(controlSocket))) return true
+  // Supervisors of version 1.3 and earlier have no lock, and the oldest ones no socket.
   const line = commandLine(supervisorPid)
-  return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder))
+  return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder)) && !isYounger(startTimeMs(supervisorPid))
 }
 
 export function noSuchComponent(component: string, known: readonly string[]): string {

@@ -241,6 +241,12 @@ export function startSupervisor(options: SupervisorOptions) {
         await sleep(pauseMs, undefined, { ref: false })
       }
     },
+    /** Ends all components without delay, and writes nothing any more. */
+    kill(): void {
+      stopping = true
+      for (const pause of pauses.values()) clearTimeout(pause)
+      for (const { child } of running.values()) child?.kill('SIGKILL')
+    },
     async stop(): Promise<void> {
       stopping = true
       for (const pause of pauses.values()) clearTimeout(pause)

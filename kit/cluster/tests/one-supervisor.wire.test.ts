@@ -4,7 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { cpSync, existsSync, mkdirSync, readdirSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { isAlive } from '#kit/system/processes.ts'
@@ -47,6 +47,16 @@ async function startAndSuspend() {
   return { start, pid: (await holderOf(directory()))!.pid }
 }
 
+/** Leaves the lock of a supervisor in a dev container, as version 1.5 writes it. Returns its path. */
+function lockElsewhere(): string {
+  const path = join(directory().root, '.running-7')
+  const note = '{"role":"supervisor","folder":"/workspace/.cluster/default"}'
+  const identity =
+    '{"host":"devbox","platform":"linux","bootId":"3f2a","pidNamespace":"pid:[4026532713]","startTicks":9}'
+  writeFileSync(path, ['node up.mjs ', note, identity].join('\0'))
+  return path
+}
+
 describe.runIf(process.platform === 'linux')('a cluster', () => {
   it('that is still starting refuses other commands, and "down" ends its start', async () => {
     const { start, pid } = await startAndSuspend()
@@ -80,6 +90,37 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     await type(0, 'up', '--detach', ...FLAGS)
     await type(0, 'down')
     expect(locks()).toEqual([])
+  })
+
+  it('that runs elsewhere is neither started, stopped nor restored from here', async () => {
+    mkdirSync(directory().data, { recursive: true })
+    const path = lockElsewhere()
+    const refreshing = setInterval(() => utimesSync(path, new Date(), new Date()), 200)
+    try {
+      for (const command of [['up', ...FLAGS], ['down', '--delete-data'], ['status'], ['restore']]) {
+        expect(await type(1, ...command)).toMatch(/Waiting up to a minute.*running elsewhere.*"devbox".*\/workspace/s)
+      }
+      expect(existsSync(directory().data)).toBe(true)
+    } finally {
+      clearInterval(refreshing)
+      rmSync(path)
+    }
+  })
+
+  it('that was taken over during a pause kills its components, and leaves the files alone', async () => {
+    const start = folder.run(['up', ...FLAGS])
+    await start.says(/Ready in/)
+    const state = readJsonFile<ClusterState>(directory().stateFile)!
+    process.kill(state.supervisorPid, 'SIGSTOP')
+    rmSync(join(directory().root, `.running-${state.supervisorPid}`))
+    const successor = lockElsewhere()
+    process.kill(state.supervisorPid, 'SIGCONT')
+
+    expect(await start.exitCode).toBe(1)
+    expect(start.output()).toContain('was taken over by process 7 in the container or on the machine "devbox"')
+    await expect.poll(() => Object.values(state.components).filter(({ pid }) => isAlive(pid!))).toEqual([])
+    expect(readJsonFile(directory().stateFile)).toEqual(state)
+    rmSync(successor)
   })
 
   it('is neither started nor deleted while another command changes it', async () => {

@@ -1,21 +1,107 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
-import { tryToLock } from './folder-lock.ts'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { type Lock, REFRESH_MS, tryToLock, WATCH_MS } from './folder-lock.ts'
+import { ownPlace, startTicks } from './process-identity.ts'
 import { commandLine } from './processes.ts'
 
-it('gives way to a living holder, but takes over from one whose id another process has got', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'folder-lock-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const other = `.running-${process.ppid}`
-  writeFileSync(join(folder, other), commandLine(process.ppid))
-  expect(tryToLock(folder)).toEqual({ holderPid: process.ppid })
-  expect(readdirSync(folder)).toEqual([other])
+const OWN_FILE = `.running-${process.pid}`
+const CONTAINER = { host: 'devbox', platform: 'linux', bootId: ownPlace().bootId ?? 'its', pidNamespace: 'pid:[1]' }
 
-  writeFileSync(join(folder, other), 'node killed-long-ago.js')
-  const lock = tryToLock(folder)
-  expect(readdirSync(folder)).toEqual([`.running-${process.pid}`])
-  if ('release' in lock) lock.release()
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'folder-lock-'))
+  vi.useFakeTimers()
+  vi.spyOn(console, 'error').mockImplementation(() => {})
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+  rmSync(folder, { recursive: true })
+})
+
+/** As version 1.5 writes it. Without an identity, as version 1.4 does. */
+function leaveLock(pid: number, command: string, identity?: object): string {
+  const path = join(folder, `.running-${pid}`)
+  writeFileSync(path, identity ? `${command}\0\0${JSON.stringify(identity)}` : command)
+  return path
+}
+
+/** The time stands still meanwhile, so a call that waits would never return. */
+async function expectToLockAtOnce(): Promise<void> {
+  const lock = await tryToLock(folder)
+  expect(readdirSync(folder)).toEqual([OWN_FILE])
+  ;(lock as Lock).release()
   expect(readdirSync(folder)).toEqual([])
+}
+
+it('gives way to a living holder of version 1.4, but takes over from one whose id another process has got', async () => {
+  leaveLock(process.ppid, commandLine(process.ppid))
+  expect(await tryToLock(folder)).toEqual({ holder: { pid: process.ppid, note: '' } })
+  expect(readdirSync(folder)).toEqual([`.running-${process.ppid}`])
+
+  leaveLock(process.ppid, 'node killed-long-ago.js')
+  await expectToLockAtOnce()
+})
+
+it.runIf(process.platform === 'linux')('tells a holder from a later process with its id and command line', async () => {
+  const ticks = startTicks(process.ppid)!
+  leaveLock(process.ppid, commandLine(process.ppid), { ...ownPlace(), startTicks: ticks })
+  expect(await tryToLock(folder)).toMatchObject({ holder: { pid: process.ppid } })
+
+  leaveLock(process.ppid, commandLine(process.ppid), { ...ownPlace(), startTicks: ticks - 1 })
+  await expectToLockAtOnce()
+})
+
+it.runIf(process.platform === 'linux')('does not take one of its own threads for a holder of version 1.4', async () => {
+  const thread = readdirSync('/proc/self/task').find((id) => Number(id) !== process.pid)
+  leaveLock(Number(thread), commandLine(process.pid))
+  await expectToLockAtOnce()
+})
+
+it.runIf(process.platform === 'linux')('does not wait after a restart of this machine', async () => {
+  utimesSync(leaveLock(process.ppid, commandLine(process.ppid), { ...ownPlace(), bootId: 'earlier' }), 1, 1)
+  await expectToLockAtOnce()
+})
+
+it.each([
+  ['in a container', 4242, CONTAINER],
+  ['with our own process id', process.pid, CONTAINER],
+  ['on a machine with our name', 4242, { ...CONTAINER, host: ownPlace().host, bootId: 'another' }],
+])('gives way to a holder that is alive %s', async (_where, pid, identity) => {
+  const path = leaveLock(pid, 'node up.mjs', identity)
+  const attempt = tryToLock(folder)
+  await vi.advanceTimersByTimeAsync(WATCH_MS - 2 * REFRESH_MS)
+  // The holder's clock may be far behind ours.
+  utimesSync(path, 1, 1)
+  await vi.advanceTimersByTimeAsync(REFRESH_MS)
+  expect(await attempt).toEqual({ holder: { pid, note: '', elsewhere: identity.host } })
+  expect(readFileSync(path, 'utf8')).toContain('node up.mjs')
+  expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Waiting up to a minute'))
+})
+
+it('takes over from a holder that has died elsewhere, but only after a minute, however old its file is', async () => {
+  utimesSync(leaveLock(4242, 'node up.mjs', CONTAINER), 1, 1)
+  const attempt = tryToLock(folder)
+  await vi.advanceTimersByTimeAsync(WATCH_MS - REFRESH_MS)
+  expect(readdirSync(folder)).toEqual(['.running-4242'])
+  await vi.advanceTimersByTimeAsync(REFRESH_MS)
+  expect(await attempt).toHaveProperty('release')
+  expect(readdirSync(folder)).toEqual([OWN_FILE])
+})
+
+it('refreshes its file, and notices if a namesake has taken over during a pause', async () => {
+  const onLost = vi.fn()
+  const lock = (await tryToLock(folder, { onLost })) as Lock
+  utimesSync(join(folder, OWN_FILE), 1, 1)
+  await vi.advanceTimersByTimeAsync(REFRESH_MS)
+  expect(statSync(join(folder, OWN_FILE)).mtimeMs).toBeGreaterThan(1_000)
+  expect(onLost).not.toHaveBeenCalled()
+
+  leaveLock(process.pid, 'node up.mjs', CONTAINER)
+  await vi.advanceTimersByTimeAsync(3 * REFRESH_MS)
+  expect(onLost).toHaveBeenCalledOnce()
+  lock.release()
+  expect(readdirSync(folder)).toEqual([OWN_FILE])
 })

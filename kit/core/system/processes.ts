@@ -47,7 +47,9 @@ export function processExists(pid: number): boolean {
 export function commandLine(pid: number): string {
   try {
     // Small images of Linux have no `ps`.
-    if (process.platform === 'linux') return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
+    if (process.platform === 'linux') {
+      return isThread(pid) ? '' : readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
+    }
     if (!isWindows) return execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(pid)], { encoding: 'utf8' })
     // This is much quicker than PowerShell.
     if (!processExists(pid)) return ''
@@ -60,6 +62,11 @@ export function commandLine(pid: number): string {
   } catch {
     return ''
   }
+}
+
+/** Threads take their ids from the same numbers as processes, and /proc shows them in the same way. */
+function isThread(id: number): boolean {
+  return !readFileSync(`/proc/${id}/status`, 'utf8').includes(`\nTgid:\t${id}\n`)
 }
 
 /** The path of a Unix socket or a named pipe with this name, for `listen` and `connect`. */
