@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { quickTests, readCatalog } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { markdownFilesOf } from '#course/guides/guide-files.ts'
@@ -15,8 +15,9 @@ import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { showsHarm } from '#course/runner/demos/harm.ts'
 import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { parseYaml } from '#kit/yaml.ts'
+import { readFiles } from '#kit/system/file-tree.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
+import { createKitWithSolution, OTHER_SOLUTIONS } from '#tests/other-solutions/kit-with-solution.ts'
 import { fillFigures } from './guide-figures.ts'
 import { readCourse } from './read-course.ts'
 
@@ -26,6 +27,8 @@ const course = readCourse(root)
 const steps = labs.flatMap((lab) =>
   lab.steps.filter((step) => showsHarm(lab, step)).map((step) => ({ id: step.id, lab, step })),
 )
+const otherKit = createKitWithSolution(OTHER_SOLUTIONS['all-steps'])
+afterAll(() => otherKit.remove())
 
 describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   const source = findDemo(root, lab, step) as { module: string }
@@ -53,12 +56,8 @@ describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   })
 
   it('shows no harm with a second design', async () => {
-    const design = parseYaml(read(`tests/second-designs/${lab.name}.yaml`)) as Record<string, string>
-    const toWrite = step.files.filter((file) => read(`solutions/${lab.name}/${file}`).includes(`@lab ${step.id} `))
-    expect(toWrite).not.toEqual([])
-    expect(Object.keys(design)).toEqual(expect.arrayContaining(toWrite))
-    const files = step.files.filter((file) => file in design)
-    await expectNoHarm(new Map(files.map((file) => [join(root, 'solutions', lab.name, file), design[file]!])))
+    const files = [...readFiles(join(otherKit.root, 'labs', lab.name, 'src'))]
+    await expectNoHarm(new Map(files.map(([file, text]) => [join(root, 'solutions', lab.name, file), text])))
   })
 })
 

@@ -26,13 +26,17 @@ const CPUS = availableParallelism()
 const LAB_TESTS = 'labs/*/tests/**/*.test.ts'
 const LAB_TESTS_WITH_DOCKER = 'labs/*/tests/**/*.docker.test.ts'
 
-/** Tests of the solutions need no plugin, so Node imports their modules itself. `vi.mock` needs Vite, though. */
-const LOADED_BY_NODE: ProjectConfig = process.env.LAB_MINE
-  ? {}
-  : {
-      experimental: { viteModuleRunner: false, nodeLoader: false },
-      execArgv: ['--import', new URL('../loading/register.mjs', import.meta.url).href],
-    }
+/**
+ * Node imports the modules itself, which is much quicker, and its hook knows LAB_MINE, too. `vi.mock` needs Vite, though,
+ * and so does a learner's `npx vitest`, which reruns tests after a save.
+ */
+const LOADED_BY_NODE: ProjectConfig =
+  process.env.LAB_MINE && !process.env.TEST_SOLUTIONS
+    ? {}
+    : {
+        experimental: { viteModuleRunner: false, nodeLoader: false },
+        execArgv: ['--import', new URL('../loading/register.mjs', import.meta.url).href],
+      }
 /** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
 const SLOW: ProjectConfig = { maxWorkers: CPUS + 2, sequence: { groupOrder: 3 } }
 /**

@@ -9,6 +9,7 @@ import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import { kubeletOptions, type StartComponent } from '#simulation/programs.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { MERGE, waitFor } from '../partial-cluster.ts'
 
 const KUBELET = 'kubelet-node-1'
@@ -111,12 +112,19 @@ async function startCluster(kubelet: StartComponent) {
 describe.each([
   ['big', bigKubelet],
   ['small', smallKubelet],
-])('the %s kubelet', (_size, kubelet) => {
+])('the %s kubelet', (size, kubelet) => {
+  /** A small kubelet may write a pod's status before it starts the pod, and so hide which pod came first. */
+  function expectOnlyFirstToRun(outcomes: Record<string, unknown>, first: string): void {
+    expect(Object.values(outcomes).sort()).toEqual(['OutOfcpu', 'Running'])
+    if (size === 'small') onlyForOurSolution(5, 'which of two pods gets the last room')
+    expect(outcomes[first]).toBe('Running')
+  }
+
   it('gives the room to the first pod, and fails the second with an Event', async () => {
     const { cluster, create, outcomes } = await startCluster(kubelet)
     await create('one', withCpu('3', ON_NODE))
     await create('another', withCpu('3', ON_NODE))
-    expect(await outcomes()).toEqual({ one: 'Running', another: 'OutOfcpu' })
+    expectOnlyFirstToRun(await outcomes(), 'one')
     const { items } = await cluster.client.list<CoreEvent>(resources.coreEvents)
     const events = items.filter(({ involvedObject }) => involvedObject.name === 'another')
     expect(events).toMatchObject([{ type: 'Warning', reason: 'OutOfcpu' }])
@@ -137,7 +145,7 @@ describe.each([
     await waitFor(cluster, () => pods()[0]?.spec?.nodeName, 10_000)
     await create('a-named-node', withCpu('3', ON_NODE))
     await cluster.play({ type: 'start', component: KUBELET })
-    expect(await outcomes()).toEqual({ scheduled: 'Running', 'a-named-node': 'OutOfcpu' })
+    expectOnlyFirstToRun(await outcomes(), 'scheduled')
   })
 
   it('refuses neither a critical pod, nor after a restart one that has started', async () => {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { planTestPod } from '#cluster/readiness/test-pod.ts'
 import { sandboxOptions } from '#kubelet/docker-options.ts'
 import { labelsForEngine, labelsFromEngine } from '#kubelet/given/docker/docker-labels.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { sandboxConfig } from '#testing/pod-configs.ts'
 
 const PLACE = {
@@ -31,6 +32,7 @@ it('neither a pod nor its image can change the namespace with a label', () => {
 })
 
 it('the test pod of the start has all labels of a sandbox', () => {
+  onlyForOurSolution(5, 'whether a sandbox without an address has an empty label for it')
   const place = {
     dockerName: 'a',
     subnet: '',

@@ -1,0 +1,78 @@
+/**
+ * Code that passes its steps works in a cluster, whoever has written it. This runs our other tests with somebody else's
+ * code: those of the components, random scenarios of the simulation, and the experiments of the cores with Docker.
+ *
+ * One check: npm test -- other-solutions -t 'six-cores tests/proxy'
+ * The code in another folder with `labs`: OTHER_SOLUTION=../my-clone npm test -- other-solutions
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ * @module-tag early
+ */
+import { join, resolve } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { runCommand } from '#authoring/gate/command-line.ts'
+import { runSolved, type SolvedStep } from '#authoring/gate/solved-steps.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { readParts } from '#course/runner/parts/parts.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
+import { sample } from '#testing/sampling.ts'
+import { describeWith } from '#testing/tools.ts'
+import type { PristineTree } from '../../checker/judge/pristine-tree.ts'
+import { createKitWithSolution, OTHER_SOLUTIONS } from './kit-with-solution.ts'
+
+const SAMPLE = ['all-steps tests/controllers', 'six-cores tests/proxy']
+const COMPONENT_TESTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'kubelet', 'proxy', 'recordings']
+const SEEDS = 30
+/** The tests need these, and the checker's copy of the kit lacks them. */
+const FOR_TESTS = ['tests', 'authoring', 'docs', 'README.md', 'vitest.config.ts']
+
+const labs = readCatalog()
+const { OTHER_SOLUTION } = process.env
+const solutions = OTHER_SOLUTION ? { [OTHER_SOLUTION]: resolve(OTHER_SOLUTION) } : OTHER_SOLUTIONS
+
+/** Each gets the root of a kit that has the solution. */
+const checks: Record<string, (root: string) => Promise<void>> = {
+  steps: expectStepsToPass,
+  ...Object.fromEntries(
+    COMPONENT_TESTS.map((name) => [
+      `tests/${name}`,
+      (root) => expectSuccess(root, 'test', '--sampled', `tests/${name}/`),
+    ]),
+  ),
+  simulation: (root) => expectSuccess(root, 'soak', 'simulation', '--mine', 'all', '--seeds', `${SEEDS}`),
+}
+
+const all = Object.keys(solutions).flatMap((name) => Object.keys(checks).map((check) => `${name} ${check}`))
+const chosen = OTHER_SOLUTION ? all : sample(all, { of: 'checks', only: SAMPLE })
+
+describeWith(['docker', 'kubectl', 'etcd', 'etcdctl'], "somebody else's code:", () => {
+  describe.each(Object.entries(solutions))('%s', (name, source) => {
+    let kit: PristineTree
+    beforeAll(() => {
+      kit = createKitWithSolution(source)
+      for (const path of FOR_TESTS) copyWithoutJunk(join(repositoryRoot, path), join(kit.root, path))
+    })
+    afterAll(() => kit.remove())
+
+    const own = Object.entries(checks).filter(([check]) => chosen.includes(`${name} ${check}`))
+    it.each(own)('%s', { timeout: 0 }, (_, check) => check(kit.root))
+  })
+})
+
+/** Otherwise, a failure of the other checks would prove nothing about the kit. */
+async function expectStepsToPass(root: string): Promise<void> {
+  const isWritten = (lab: Lab, step: Step) => readParts(root, lab, step).every(({ written }) => written)
+  const solved = labs.map((lab) => ({ lab, steps: lab.steps.filter((step) => isWritten(lab, step)) }))
+  const results: SolvedStep[] = []
+  await runSolved(root, solved, (result) => results.push(result))
+  expect(results.length, 'the number of written steps').toBeGreaterThan(0)
+  expect(results.filter(({ problems }) => problems.length > 0)).toEqual([])
+}
+
+async function expectSuccess(root: string, ...command: string[]): Promise<void> {
+  const environment = { NO_COLOR: '1', LAB_MINE: 'all', TEST_SAMPLES_LOG: undefined }
+  const { exitCode, stdout, stderr } = await runCommand(command, root, environment)
+  expect(exitCode, stdout + stderr).toBe(0)
+}
