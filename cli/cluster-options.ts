@@ -6,9 +6,15 @@ import { PROGRAMS } from '#cluster/components/components.ts'
 import { isCriRuntime, RUNTIMES } from '#cluster/data/runtime-names.ts'
 import { IP_FAMILIES } from '#cluster/network/dual-stack.ts'
 import { IPVS_IS_IPV4_ONLY, PROXY_MODES } from '#cluster/network/proxy-mode.ts'
+import { commandOf } from '#cluster/processes/start-command.ts'
 import { ALL_SMALL, isAllSmall, SMALL_CLUSTER, type SmallLabs } from '#cluster/small/small-cluster.ts'
+import { type Lab, readCatalog } from '#course/catalog.ts'
+import { inSuggestedOrder } from '#course/core.ts'
+import { writtenFunctions } from '#course/runner/parts/parts.ts'
 import { oneOf, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
+import { typedStart } from './up/typed-start.ts'
 
 export interface UpFlags extends Omit<BootOptions, 'apiServerPort' | 'base' | 'onStarted'> {
   readonly port?: number
@@ -47,7 +53,7 @@ export function readUpFlags(args: string[]): UpFlags {
   if (values.trace && values['in-process']) throw new UsageError('--in-process cannot be used with --trace.')
   if (values['proxy-mode'] === 'ipvs' && values['ip-family'] === 'dual') throw new UsageError(IPVS_IS_IPV4_ONLY)
   parseMine(values.mine)
-  if (values.watch) checkWatch(values)
+  if (values.watch) checkWatch(values, args)
   const small = values.small === undefined ? undefined : smallLabs(values.small)
   if (small) checkSmall(small, values)
   if (values.cloud) checkCloud(values)
@@ -79,9 +85,10 @@ export function readUpFlags(args: string[]): UpFlags {
   }
 }
 
-function checkWatch(values: Readonly<Record<string, string | boolean | undefined>>): void {
+function checkWatch(values: Readonly<Record<string, string | boolean | undefined>>, args: readonly string[]): void {
   if (!values.mine) {
-    throw new UsageError('--watch loads your code when you save it, so name your labs: npm start -- --mine 3 --watch')
+    const typed = typedStart(['--mine', labsToWatch(values.small === 'all').join(), ...args])
+    throw new UsageError(`--watch loads your code when you save it, so name your labs: ${commandOf(typed)}`)
   }
   if (values.detach) {
     throw new UsageError('--watch cannot be used with --detach: it needs this terminal to show what your code does.')
@@ -89,6 +96,14 @@ function checkWatch(values: Readonly<Record<string, string | boolean | undefined
   if (values['in-process']) {
     throw new UsageError('--watch cannot be used with --in-process: it loads your code by restarting single processes.')
   }
+}
+
+/** The labs that the learner has begun, or else the one to begin with. */
+function labsToWatch(isSmall: boolean): number[] {
+  const labs = inSuggestedOrder(readCatalog())
+  const isBegun = (lab: Lab) => writtenFunctions(repositoryRoot, lab, isSmall).length > 0
+  const begun = labs.filter(isBegun)
+  return (begun.length > 0 ? begun : labs.slice(0, 1)).map(({ number }) => number).sort()
 }
 
 function refuse(flag: string, other: string, why: string): never {

@@ -7,7 +7,8 @@
 import { parseArgs } from 'node:util'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
-import { startCommand, usualCluster } from '#cluster/small/small-cluster.ts'
+import { startCommand } from '#cluster/processes/start-command.ts'
+import { usualCluster } from '#cluster/small/small-cluster.ts'
 import { wholeNumber } from '#course/terminal/usage-error.ts'
 import { startDashboard } from '#pages/dashboard/start-dashboard.ts'
 

@@ -1,10 +1,12 @@
 /**
- * `npm run finale [-- --name NAME]`: runs the shop with real containers, on the components that you have built in the
- * lessons.
+ * `npm run finale [-- --labs] [--name NAME]`: runs the shop with real containers, on the components that you have built.
  *
- * The cluster uses each of your components that passes all tests of its chapter, and our versions of the others. The
- * manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a pod, etcd's
- * leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ * The cluster uses each of your components from the lessons that passes all tests of its chapter, and our versions of
+ * the others. The manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a
+ * pod, a container, etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ *
+ * `--labs`: run the big cluster instead, with your code of each lab that fails no test. It names your functions as they
+ * do their work, and leaves a page that shows a pod's way through them.
  *
  * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
  */
@@ -34,32 +36,31 @@ import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { SHOP } from '../kit/examples/shop/releases.ts'
 import { addressOf, showInBrowser } from './cluster/open.ts'
-import { readUpFlags, type UpFlags } from './cluster-options.ts'
+import type { Cast } from './finale/cast.ts'
 import { EXPERIMENTS, type Finale } from './finale/experiments.ts'
-import { howToPlay, inviteOwnApp, whoseComponents } from './finale/messages.ts'
-import { judgeOwnComponents } from './finale/own-components.ts'
-import { createShop, readShopManifest, type ShopManifest } from './finale/shop-manifest.ts'
+import { castOfLabs } from './finale/labs-cast.ts'
+import { castOfLessons } from './finale/lessons-cast.ts'
+import { howToPlay, whoseComponents } from './finale/messages.ts'
+import { createShop, readShopManifest } from './finale/shop-manifest.ts'
 import { waitForShop } from './finale/wait-for-shop.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, paintFault } from './up/messages.ts'
 import { bootWithProgress } from './up/progress.ts'
 
 export async function main(args: string[]): Promise<number> {
-  const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
+  const options = { name: { type: 'string', default: 'finale' }, labs: { type: 'boolean', default: false } } as const
+  const { name, labs } = parseArgs({ args, options }).values
   const manifest = readShopManifest(repositoryRoot)
-  await demandDocker(createEngineClient())
-  const lockLost = await emptyDirectory(clusterDirectory(name))
-  const components = await judgeOwnComponents(repositoryRoot)
-  console.log(whoseComponents(components, manifest))
-  const own = components.filter(({ state }) => state === 'finished')
-  const mine = [...new Set(own.map(({ lab }) => lab))].join()
-  const flags = { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) }
+  await demandDocker(createEngineClient(), labs)
+  const lockLost = await emptyDirectory(clusterDirectory(name), !labs)
+  const cast = await (labs ? castOfLabs : castOfLessons)(repositoryRoot, name, manifest)
+  console.log(whoseComponents(cast))
 
   surviveClosedTerminal()
-  const cluster = createCluster({ ...flags, lockLost })
+  const cluster = createCluster({ ...cast.flags, lockLost })
   const interruption = stopOnSignal(cluster, 'Stopping the cluster …')
   const failure = await Promise.race([
-    present(cluster, flags, manifest).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
+    present(cluster, cast).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
     interruption.exitCode.then(() => undefined),
   ])
   if (failure !== undefined && !interruption.requested()) {
@@ -68,25 +69,25 @@ export async function main(args: string[]): Promise<number> {
     process.exit(1)
   }
   const exitCode = await interruption.exitCode
-  console.log(inviteOwnApp(mine))
+  await cast.sayFarewell()
   // The relay and the terminal would keep this process alive.
   process.exit(exitCode)
 }
 
 /** The boot installs or starts an engine where it can. */
-async function demandDocker(docker: Dockerode): Promise<void> {
+async function demandDocker(docker: Dockerode, isForLabs: boolean): Promise<void> {
   const refusal = await refusalOf(docker)
   const remedy = refusal && (await obstacleToInstalling(refusal))
   if (!remedy) return
   const simulated = 'Without Docker, your components can run with simulated pods, but serve no page:'
   throw new UsageError(
     `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n` +
-      `${simulated} npm start -- --small --mine all --runtime fake`,
+      `${simulated} npm start -- ${isForLabs ? '--mine all --watch' : '--small --mine all'} --runtime fake`,
   )
 }
 
 /** The learner's etcd may not be able to read what ours has written. Only the data of an earlier finale is deleted. */
-async function emptyDirectory(directory: ClusterDirectory): Promise<AbortSignal> {
+async function emptyDirectory(directory: ClusterDirectory, isSmall: boolean): Promise<AbortSignal> {
   const { name, root } = directory
   const marker = join(root, 'finale')
   await demandRightsFor(directory)
@@ -104,41 +105,59 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<AbortSignal>
   const volumeNote = await removeOwnVolume(createEngineClient(), directory)
   if (volumeNote) console.log(volumeNote)
   for (const path of contentsOf(directory)) rmSync(path, { recursive: true, force: true })
-  claimDirectory(directory, true)
+  claimDirectory(directory, isSmall)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
   return lock.lost
 }
 
 /** Returns why there is no page, or undefined if there is one. */
-async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest): Promise<string | undefined> {
+async function present(cluster: Cluster, cast: Cast): Promise<string | undefined> {
   const { directory } = cluster
   const docker = createEngineClient()
-  const result = await bootWithProgress(cluster, flags)
+  const result = await bootWithProgress(cluster, cast.flags)
   if (!result.ready) return failureOf(directory, result)
   const { limits, faults } = findingsOf(result)
   for (const limit of limits) console.log(paint.open(limit))
   for (const fault of faults) console.log(paintFault(fault))
   const layout = readJsonFile<ClusterLayout>(directory.layoutFile)!
   const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'finale')
-  await createShop(client, manifest)
+  cast.beforeAct?.()
+  await createShop(client, cast.manifest)
   const { ip, port } = addressOf(await client.get<Service>(resources.services, SHOP))
   const tunnel = await enterNode(docker, layout)
   const { url } = await startRelay(() => tunnel.connect(ip, port))
   console.log(await waitForShop(client, url))
-  console.log(howToPlay(url, directory, manifest))
+  console.log(howToPlay(url, directory, cast))
   showInBrowser(url)
-  void takeLetters({ directory, layout, client })
+  void takeLetters({ directory, layout, client }, cast)
   return undefined
 }
 
-async function takeLetters(finale: Finale): Promise<void> {
+async function takeLetters(finale: Finale, cast: Cast): Promise<void> {
+  let endAct = followAct(finale, cast)
   for await (const line of createInterface({ input: process.stdin })) {
     const experiment = EXPERIMENTS.get(line.trim().toLowerCase())
+    if (!experiment) {
+      console.log(`Type one of these letters, and press Enter: ${[...EXPERIMENTS.keys()].join(', ')}`)
+      continue
+    }
+    await endAct()
+    cast.beforeAct?.()
     try {
-      if (experiment) console.log(`Done, as with: ${await experiment.run(finale)}`)
-      else console.log(`Type one of these letters, and press Enter: ${[...EXPERIMENTS.keys()].join(', ')}`)
+      console.log(`Done, as with: ${await experiment.run(finale)}`)
+      endAct = followAct(finale, cast)
     } catch (error) {
       console.log(`That has not worked: ${describeError(error)}`)
     }
+  }
+}
+
+/** Returns a function that ends the act early, so that the next letter need not wait. */
+function followAct(finale: Finale, cast: Cast): () => Promise<void> {
+  const nextAct = new AbortController()
+  const told = cast.afterAct?.(finale, nextAct.signal).catch((error: unknown) => console.log(describeError(error)))
+  return async () => {
+    nextAct.abort()
+    await told
   }
 }

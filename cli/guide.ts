@@ -5,7 +5,7 @@
  *
  * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. The answers to
  * its questions are hidden. `npm run guide 3.2 1` shows the first answer, and `npm run guide 3.2 all` shows the guide
- * with all answers.
+ * with all answers. `npm run guide 3.2 see` shows only the step's experiment.
  *
  * `npm run guide -- --serve [--port 8000]`: serves the book, the lessons and the labs to your browser, until you press
  * Ctrl-C. It uses the same port as last time if it can, because the browser stores your work separately for each port.
@@ -21,7 +21,7 @@ import { frontPageOf, splitFrontPage } from '#course/guides/guide-files.ts'
 import { PROLOGUE, type Stop, withoutBuilderParts } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { type Routes, readRoutes, waysOn } from '#course/guides/routes.ts'
-import { guideOfStep, readForTerminal, wholeGuide } from '#course/guides/terminal-pages.ts'
+import { experimentIn, guideOfStep, readForTerminal, wholeGuide } from '#course/guides/terminal-pages.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { pageWidth } from '#course/terminal/layout.ts'
 import { page } from '#course/terminal/pager.ts'
@@ -85,6 +85,12 @@ function lastLines(routes: Routes, id: string, answer: string | undefined): stri
 function unfold(guide: string, command: string, wanted: string | undefined): string {
   if (wanted === undefined) return withoutAnswers(guide, command)
   if (wanted === 'all') return withAllAnswers(guide)
+  if (wanted === 'see') {
+    // The answers keep the numbers that they have on the whole page.
+    const experiment = experimentIn(withoutAnswers(guide, command))
+    if (experiment) return experiment
+    throw new UsageError(`This page has no section "See it", as each core step has. Read it with: ${command}`)
+  }
   const answers = answersOf(guide)
   const answer = answers[Number(wanted) - 1]
   if (answer) return answer

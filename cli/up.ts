@@ -59,6 +59,7 @@ import {
 import { describeHolder, type Holder, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
+import { commandOf, recordTypedStart } from '#cluster/processes/start-command.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
@@ -69,8 +70,10 @@ import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { giveUpWaiting, stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, ownCodeLines, type StartupResult, sayHowToUse } from './up/messages.ts'
+import { typedStart } from './up/typed-start.ts'
 
 const FOLLOW_EVERY_MS = 200
+const AFTER_CTRL_C = 130
 
 surviveClosedTerminal()
 try {
@@ -121,6 +124,13 @@ async function bootHere(flags: UpFlags): Promise<number> {
   const interruption = stopOnSignal(cluster)
   process.off('SIGTERM', giveUpWaiting)
   const starter = starterOf(interruption)
+  // The start that has spawned this process has kept --detach for itself.
+  const typed = typedStart([...process.argv.slice(2), ...(process.send ? ['--detach'] : [])])
+  const untilStopped = async () => {
+    const exitCode = await interruption.exitCode
+    if (exitCode === AFTER_CTRL_C) console.error(`To continue with this cluster: ${commandOf(typed)}`)
+    return exitCode
+  }
   let failure: string | undefined
   let findings: Omit<StartupResult, 'tookMs'> = { limits: [], faults: [] }
   try {
@@ -135,7 +145,7 @@ async function bootHere(flags: UpFlags): Promise<number> {
   } catch (error) {
     failure = explainThrown(error)
   }
-  if (interruption.requested()) return interruption.exitCode
+  if (interruption.requested()) return untilStopped()
   if (failure !== undefined) {
     console.error(`\n${failure}`)
     offerReport(repositoryRoot)
@@ -144,9 +154,10 @@ async function bootHere(flags: UpFlags): Promise<number> {
     return 1
   }
   const outcome = { tookMs: Date.now() - startedMs, ...findings }
+  recordTypedStart(cluster.directory, typed)
   starter.tell({ ready: true, outcome })
   sayHowToUse(cluster.directory, flags, outcome)
-  return interruption.exitCode
+  return untilStopped()
 }
 
 async function bootDetached(flags: UpFlags): Promise<number> {
@@ -166,7 +177,7 @@ async function bootDetached(flags: UpFlags): Promise<number> {
     console.error(`\n${failure}`)
   })
   endProgress()
-  if (result.kind === 'interrupted') return 130
+  if (result.kind === 'interrupted') return AFTER_CTRL_C
   if (result.kind === 'ended') {
     console.error(
       `The cluster could not be started. ${relative(process.cwd(), logFile)} ends with:\n${tail(logFile, 15)}`,

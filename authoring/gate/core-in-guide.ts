@@ -1,22 +1,42 @@
 /** Fills in the lists of steps on a lab's front page, and the closing words after the core's last step. */
 import { posix } from 'node:path'
 import { gitHubAnchorOf, guideSection, headingOf, type Lab, type Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, isInCore, timeOf } from '#course/core.ts'
+import {
+  coreSteps,
+  FINALE_OF_LABS,
+  inLearningOrder,
+  inSuggestedOrder,
+  isInCore,
+  labAfter,
+  timeOf,
+} from '#course/core.ts'
 import { experimentOf, frontPageOf, questionsOf } from '#course/guides/guide-files.ts'
 import { titleOf } from '#course/guides/reading-path.ts'
+import { FINALE_TEXT } from '#course/runner/reports/what-next.ts'
 import { wrap } from '#course/terminal/layout.ts'
 
 const START = /(<!-- core -->\n)[\s\S]*?(<!-- \/core -->)/
 const END = /(<!-- end of core -->\n)[\s\S]*?(<!-- \/end of core -->)/
+const ORDER = /(<!-- core order -->\n)[\s\S]*?(<!-- \/core order -->)/
 const LINE_WIDTH = 120
 
 /** Returns the Markdown of a file by its path from the root, or an empty string if the file is missing. */
 type Read = (source: string) => string
 
-export function fillCore(page: string, lab: Lab, read: Read): string {
+export function fillCore(page: string, lab: Lab, labs: readonly Lab[], read: Read): string {
+  const isLast = !labAfter(labs, lab)
   return page
     .replace(START, (_, begin: string, end: string) => `${begin}\n${listsOf(lab, read)}\n\n${end}`)
-    .replace(END, (_, begin: string, end: string) => `${begin}\n${closingWords(lab, read)}\n\n${end}`)
+    .replace(END, (_, begin: string, end: string) => `${begin}\n${closingWords(lab, isLast, read)}\n\n${end}`)
+}
+
+/** For the manual's page about the labs. */
+export function fillCoreOrder(page: string, labs: readonly Lab[]): string {
+  const rows = inSuggestedOrder(labs).map(
+    (lab) => `| ${lab.number} ${lab.title} | ${coreSteps(lab).map(headingOf).join(' → ')} |`,
+  )
+  const table = ['| lab | its core steps, in working order |', '|---|---|', ...rows].join('\n')
+  return page.replace(ORDER, (_, begin: string, end: string) => `${begin}\n${table}\n\n${end}`)
 }
 
 function listsOf(lab: Lab, read: Read): string {
@@ -42,22 +62,30 @@ function listsOf(lab: Lab, read: Read): string {
       `Then do these steps in this order. Together, they take\n${timeOf(core)}. All times are estimates.`,
     core.map(stepItem).join('\n'),
     '## Other steps',
-    'After the core, pick any that you like. A ★ means advanced.',
+    'These steps are optional. After the core, pick any that you like. A ★ means advanced.',
     [...pageItems(experimentOf(lab)), ...others.map(stepItem), ...pageItems(questionsOf(lab))].join('\n'),
   ].join('\n\n')
 }
 
-function closingWords(lab: Lab, read: Read): string {
+function toFinale(isLast: boolean): string {
+  const condition = isLast
+    ? '**If you have followed our order, you have now finished all cores.**'
+    : 'If this was your last core, you have finished them all.'
+  return `${condition} Then the course ends with its finale:\n\`${FINALE_OF_LABS}\` ${FINALE_TEXT}, and lets you break things under it.`
+}
+
+function closingWords(lab: Lab, isLast: boolean, read: Read): string {
   const experiment = titleOf(read(experimentOf(lab)))
   return [
     '## The end of the core',
     '*This section is for builders.*',
+    toFinale(isLast),
     ...[lab.core.built, lab.core.edit].flatMap((text) => (text ? wrap(text, LINE_WIDTH).join('\n') : [])),
     ...(experiment === ''
       ? []
       : [
           `The book ends this lab with [a longer experiment](experiment.md), which runs your code, too: \`npm run guide ${lab.number}-experiment\`.`,
         ]),
-    "The lab's front page lists [its other steps](../README.md#other-steps), of which you can pick any that you like.",
+    "The lab's front page lists [its optional steps](../README.md#other-steps), of which you can pick any that you like.",
   ].join('\n\n')
 }

@@ -12,7 +12,7 @@ import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { replaceSwitches } from '#course/switches/blocks.ts'
 import { switchesText } from '#course/switches/switches-text.ts'
-import { fillCore } from './core-in-guide.ts'
+import { fillCore, fillCoreOrder } from './core-in-guide.ts'
 import { fillFigures } from './guide-figures.ts'
 import type { Course } from './read-course.ts'
 import { fillReadme } from './readme.ts'
@@ -52,13 +52,14 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
   })
   for (const lab of labs) {
     for (const page of markdownFilesOf(root, lab.name))
-      drafts.fill(page, (text) => fillCore(text, lab, (source) => drafts.read(source)))
+      drafts.fill(page, (text) => fillCore(text, lab, labs, (source) => drafts.read(source)))
   }
   const routes = readRoutes(root, labs)
   for (const page of guidesOf(course, [])) drafts.fill(page, (text) => withPathLinks(text, page, routes))
   for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }
+  drafts.fill('docs/labs.md', (page) => fillCoreOrder(page, labs))
   drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))
   return drafts.changed
 }

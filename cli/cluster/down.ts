@@ -7,7 +7,6 @@ import {
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
-import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { adoptVolume, hasCluster, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
@@ -15,9 +14,8 @@ import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
 import { tearDown } from '#cluster/operations/teardown.ts'
 import { contentsOf, describeHolder, holderOf, lockCluster } from '#cluster/processes/cluster-lock.ts'
-import { asOwner, demandRightsFor } from '#cluster/processes/rights.ts'
-import { readState } from '#cluster/processes/running-state.ts'
-import { startCommand } from '#cluster/small/small-cluster.ts'
+import { demandRightsFor } from '#cluster/processes/rights.ts'
+import { startCommand } from '#cluster/processes/start-command.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 
@@ -26,9 +24,8 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   await demandRightsFor(directory)
   const holder = await holderOf(directory)
   if (holder?.role === 'supervisor' && holder.elsewhere === undefined) console.error(`Stopping the cluster "${name}" …`)
-  // The flags are in the state file, which goes with the processes.
-  const command = startCommand(directory)
-  const start = `"${isCriRuntime(readState(directory)?.runtime) ? asOwner(command) : command}"`
+  // An earlier version has left its flags only in the state file, which goes with the processes.
+  const start = `"${startCommand(directory)}"`
   let deletion: string | undefined
   const hadCluster = hasCluster(directory)
   const { found, sameNameElsewhere, unreachedEngine, stuckNetwork, hasEngine } = await tearDown(directory, async () => {
@@ -38,7 +35,7 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
     running:
       `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it. ` +
       '(--delete-data deletes it.)',
-    leftovers: `Removed what was left of the cluster "${name}" after a crash.`,
+    leftovers: `Removed what was left of the cluster "${name}" after a crash. ${start} continues with it.`,
     nothing: `The cluster "${name}" was not running, and nothing was removed.`,
   }
   console.log(deletion ?? said[found])

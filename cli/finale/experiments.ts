@@ -1,13 +1,18 @@
 /** What a learner can do to the cluster of the finale, with one letter each. */
 import { readFileSync } from 'node:fs'
 import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
+import { CLUSTER_LABEL } from '#cluster/network/network.ts'
 import { demandRunning, killComponent } from '#cluster/operations/control-component.ts'
 import { switchNodeOff, switchNodeOn } from '#cluster/operations/node-power.ts'
 import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { criLabels } from '#kit/contracts/cri.ts'
+import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { SHOP, SHOP_RELEASES, shopImage } from '../../kit/examples/shop/releases.ts'
+import { TOLERATION_SECONDS } from './shop-manifest.ts'
 
 export interface Finale {
   readonly directory: ClusterDirectory
@@ -19,6 +24,8 @@ export interface Experiment {
   readonly title: string
   /** What happens then, in lines. */
   readonly effect: readonly string[]
+  /** Where the big components differ from the small ones. */
+  readonly effectInLabs?: readonly string[]
   /** Returns the command that does the same. */
   run(finale: Finale): Promise<string>
 }
@@ -33,9 +40,17 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
       effect: ['The Service drops it at once, and a new pod answers a few seconds later.'],
       run: deletePod,
     },
+    c: {
+      title: 'Crash a container',
+      effect: ['A few requests may fail. The kubelet starts the container again, in the same pod.'],
+      run: crashContainer,
+    },
     e: {
       title: "Kill etcd's leader",
       effect: ['The members elect a leader at once. The page notices nothing, because its requests do not need etcd.'],
+      effectInLabs: [
+        'The members elect a leader within seconds. The page notices nothing, because its requests do not need etcd.',
+      ],
       run: killLeader,
     },
     n: {
@@ -43,6 +58,11 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
       effect: [
         'Requests for its pods fail at once, and go on failing: a silent node may only be slow.',
         'After about 40 seconds without a heartbeat, the controllers give it up, and its pods are replaced.',
+      ],
+      effectInLabs: [
+        'Requests for its pods fail at once, and go on failing: a silent node may only be slow.',
+        'After about 50 seconds without a heartbeat, it is NotReady, and the Service drops its pods.',
+        `They are replaced ${TOLERATION_SECONDS} seconds later, because the finale shortens the usual five minutes.`,
       ],
       run: switchNode,
     },
@@ -65,10 +85,20 @@ async function deletePod({ client }: Finale): Promise<string> {
   return `kubectl delete pod ${name}`
 }
 
+async function crashContainer({ layout }: Finale): Promise<string> {
+  const docker = createEngineClient()
+  const labels = { [CLUSTER_LABEL]: layout.dockerName!, [criLabels.podNamespace]: SHOP.namespace }
+  const containers = await connectDocker(docker).listContainers(labels)
+  const victim = containers.find(({ State, Labels }) => State === 'running' && Labels[criLabels.containerName])
+  if (!victim) throw new Error('No container of the shop is running.')
+  await docker.getContainer(victim.Id).kill()
+  return `docker kill ${victim.Id.slice(0, 12)}`
+}
+
 /** Each member logs who leads. The highest term is the present one. */
 async function killLeader({ directory, layout }: Finale): Promise<string> {
   const logs = layout.etcdMembers.map(({ name }) => readFileSync(directory.logFile(name), 'utf8')).join('')
-  const news = [...logs.matchAll(/ (etcd-\d) is the leader of term (\d+)/g)]
+  const news = [...logs.matchAll(/ (etcd-\d) is (?:the leader of|leader in) term (\d+)/g)]
   const leader = news.toSorted((a, b) => Number(b[2]) - Number(a[2]))[0]?.[1]
   if (!leader) throw new Error('No member has logged a leader yet.')
   await killComponent(directory, leader)

@@ -17,6 +17,8 @@ export interface ShopManifest {
   readonly objects: readonly ApiObject[]
 }
 
+export const TOLERATION_SECONDS = 10
+
 /** A file without objects counts as none: the learner has not begun it. */
 export function readShopManifest(root: string): ShopManifest {
   const own = existsSync(join(root, SHOP_MANIFEST)) ? objectsOf(root, SHOP_MANIFEST) : []
@@ -35,6 +37,17 @@ export function readShopManifest(root: string): ShopManifest {
     )
   }
   return { file: SHOP_MANIFEST, objects: own }
+}
+
+/** The API server would let the pods wait five minutes for a dead node. Tolerations in the manifest stay as they are. */
+export function withShortTolerations(manifest: ShopManifest): ShopManifest {
+  const objects = structuredClone(manifest.objects)
+  const { spec } = demandShop<Deployment>(objects, 'Deployment').spec!.template
+  const tolerations = ['node.kubernetes.io/unreachable', 'node.kubernetes.io/not-ready'].map((key) => {
+    return { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: TOLERATION_SECONDS }
+  })
+  if (spec) spec.tolerations ??= tolerations
+  return { ...manifest, objects }
 }
 
 /** As with kubectl, a field that does not exist is an error. */

@@ -1,16 +1,23 @@
 /** Waits until the pods of the shop answer, and says what is wrong if they do not. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { readState } from '#cluster/processes/running-state.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
-import type { Deployment, Pod } from '#kit/api/objects.ts'
+import type { Deployment, Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { pause, systemClock } from '#kit/contracts/clock.ts'
 import { SHOP, SHOP_PORT } from '../../kit/examples/shop/releases.ts'
+import type { Finale } from './experiments.ts'
 
 const TIMEOUT_MS = 120_000
 /** For the other pods, once one of them has failed or has answered. */
 const TIMEOUT_AFTER_NEWS_MS = 30_000
 const ANSWER_TIMEOUT_MS = 3_000
 const LOOK_EVERY_MS = 250
+/** Directly after an act, the objects still show a healthy shop. */
+const UNTIL_NOTICED_MS = 5_000
+/** The rules of the nodes follow the pods. */
+const UNTIL_RULES_MS = 2_000
 
 /** Returns the lines that say how it went. If pods do not answer, the cluster stays, so that one can look into it. */
 export async function waitForShop(client: ApiClient, url: string): Promise<string> {
@@ -36,6 +43,32 @@ export async function waitForShop(client: ApiClient, url: string): Promise<strin
     ...silent.map((pod) => `    ${pod.metadata?.name}: ${troubleOf(pod)}`),
   ]
   return paint.open(lines.join('\n'))
+}
+
+/** Waits until the cluster has dealt with an act, or has had enough time for that. */
+export async function waitUntilSettled(finale: Finale, signal: AbortSignal): Promise<void> {
+  const deadlineMs = performance.now() + TIMEOUT_MS
+  await pause(systemClock, UNTIL_NOTICED_MS, signal)
+  // While etcd elects a leader, requests fail.
+  while (!signal.aborted && performance.now() < deadlineMs && !(await isSettled(finale).catch(() => false))) {
+    await pause(systemClock, LOOK_EVERY_MS, signal)
+  }
+  await pause(systemClock, UNTIL_RULES_MS, signal)
+}
+
+/** Whether the control plane knows which nodes are off, and all the wanted pods are ready on the others. */
+async function isSettled({ client, directory }: Finale): Promise<boolean> {
+  const { nodesOff = [] } = readState(directory) ?? {}
+  const nodes = (await client.list<Node>(resources.nodes)).items
+  const pods = (await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items
+  const { spec, status } = await client.get<Deployment>(resources.deployments, SHOP)
+  const isReady = ({ status }: Node | Pod) =>
+    status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
+  return (
+    nodes.every((node) => isReady(node) !== nodesOff.includes(node.metadata.name)) &&
+    pods.every((pod) => pod.metadata.deletionTimestamp || isReady(pod)) &&
+    [status?.replicas, status?.updatedReplicas, status?.readyReplicas].every((count = 0) => count === spec?.replicas)
+  )
 }
 
 async function whoAnswers(url: string): Promise<string | undefined> {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
-import { coreSteps, labAfter } from '#course/core.ts'
+import { coreSteps } from '#course/core.ts'
 import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { prepareVerdicts } from '#course/runner/session/known-verdicts.ts'
@@ -64,8 +64,11 @@ describe.each(labs)('in lab $number, the terminal', (lab) => {
   })
 
   it('says where to see the cure of the first task, before the next function', async () => {
-    const cure = lab.number >= 3 ? `npm run guide ${first.id}, point 5 .*` : `npm run lab ${first.id} -- --demo`
-    expect(await leadAfter(write(lab, first, 1))).toMatch(new RegExp(`^See the cure: ${cure}\\nNext: \\S+ \\(labs/`))
+    const cure =
+      lab.number >= 3
+        ? `the cure: npm run guide ${first.id}, point 5 .*`
+        : `it at work: npm run lab ${first.id} -- --demo`
+    expect(await leadAfter(write(lab, first, 1))).toMatch(new RegExp(`^See ${cure}\\nNext: \\S+ \\(labs/`))
   })
 
   it('leads from a step to the next one, and never to a finished one', async () => {
@@ -79,11 +82,11 @@ describe.each(labs)('in lab $number, the terminal', (lab) => {
         .map((step) => write(lab, step))
         .at(-1)!,
     )
-    const next = (labAfter(labs, lab) ?? labs[2]!).number
+    const next = lab.number === 3 ? 4 : 3
     expect(lead.replaceAll('\n', ' ')).toContain(lab.core.built)
     expect(lead).toMatch(new RegExp(`Next +npm run lab ${next} `))
     const mine = [lab.number, next].sort().join()
-    expect(lead.match(/npm start.*/g)).toEqual([`npm start -- --name demo --mine ${mine} --watch --runtime fake`])
+    expect(lead.match(/npm start.*/g)).toEqual([`npm start -- --mine ${mine} --watch --name demo --runtime fake`])
   })
 })
 
@@ -127,7 +130,24 @@ describe('the terminal', () => {
     expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('To see why: npm run lab 3.3')])
   })
 
+  it('does not take a written step for finished if nobody has tested it, or if its tests have changed', () => {
+    const lead = () => leadAtStart(root, [3], paint).join('\n')
+    write(scheduler, coreSteps(scheduler)[0]!)
+    expect(lead()).toContain('Next: step 3.2')
+    writeFiles(root, [['labs/03-scheduler/tests/new.test.ts', '']])
+    expect(lead()).toMatch(/^Next: step 3\.3, .* not tested yet/)
+  })
+
+  it('leads to the finale after the last core, and goes on with an optional step that is begun', async () => {
+    const last = labs.map(finishCore)[4]!
+    expect(await leadAfter(last)).toMatch(/^\nYou have finished all six cores\..*Next +npm run finale -- --labs/s)
+    write(controllers, controllers.steps[4]!, 3)
+    const lead = leadAtStart(root, [1, 2, 3, 4, 5, 6], paint).join('\n')
+    expect(lead).toMatch(/^You have finished all six cores\.\nnpm run finale -- --labs .*\nNext: optional step 4\.5/)
+  })
+
   it('keeps the earlier labs in the command', async () => {
+    finishCore(scheduler)
     expect(await leadAfter(finishCore(controllers), '3,4')).toContain('--mine 3,4,5 ')
   })
 

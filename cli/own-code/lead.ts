@@ -1,17 +1,24 @@
 /** What the terminal of `npm start -- --watch` says to do next: at the start, and after a save without a mistake. */
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
-import { courseSteps, type Lab, readCatalog, type Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, inSuggestedOrder, isInCore, sizeOf } from '#course/core.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { allCoresDone, FINALE_OF_LABS, isInCore, sizeOf } from '#course/core.ts'
 import { firstTaskIn, firstTaskSentence } from '#course/first-task.ts'
 import { isNotBegun, type Part, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { nextPart } from '#course/runner/parts/written-parts.ts'
 import { cureOf } from '#course/runner/reports/first-task-report.ts'
-import { endOfCore, experimentOffer } from '#course/runner/reports/what-next.ts'
+import { endOfCore, experimentOffer, FINALE_TEXT } from '#course/runner/reports/what-next.ts'
 import { hasExperiment } from '#course/runner/session/experiment.ts'
 import { isKnownWrong } from '#course/runner/session/known-verdicts.ts'
-import { findNextLab, findNextStep, firstOpenStep } from '#course/runner/session/next-step.ts'
+import {
+  chooseNext,
+  findNextLab,
+  findNextStep,
+  labsWithOpenCore,
+  readProgress,
+  type StepProgress,
+} from '#course/runner/session/next-step.ts'
 import { runningCluster } from '#course/runner/session/running-cluster.ts'
 import { PAGE_WIDTH } from '#course/terminal/layout.ts'
 import type { Paint } from '#course/terminal/paint.ts'
@@ -23,17 +30,18 @@ export interface Leading {
   readonly signal?: AbortSignal
 }
 
-/** All cores come before any extension. Empty if these labs are finished. */
 export function leadAtStart(root: string, mine: readonly number[], paint: Paint): string[] {
-  const labs = inSuggestedOrder(readCatalog(root)).filter(({ number }) => mine.includes(number))
-  const allSteps = (lab: Lab) => inLearningOrder(lab).filter((step) => courseSteps(lab).includes(step))
-  for (const stepsOf of [coreSteps, allSteps]) {
-    for (const lab of labs) {
-      const step = firstOpenStep(root, lab, stepsOf(lab))
-      if (step) return nextStepLines(root, lab, step, paint)
-    }
-  }
-  return []
+  if (mine.length === 0) return []
+  const labs = readCatalog(root)
+  const progress = labs.flatMap((lab) => readProgress(root, lab))
+  const next = chooseNext(progress.filter(({ lab }) => mine.includes(lab.number)))
+  const [openLab] = labsWithOpenCore(progress)
+  const finale = [paint.good(allCoresDone(labs)), `${paint.link(FINALE_OF_LABS)} ${FINALE_TEXT}.`]
+  if (!openLab) return [...finale, ...(next ? nextStepLines(root, next, paint) : [])]
+  if (next && (isInCore(next.lab, next.step) || next.state !== 'untouched')) return nextStepLines(root, next, paint)
+  return [
+    `Next: the core of lab ${openLab.number}, whose saves this cluster does not load: ${paint.link(`npm run lab ${openLab.number}`)}`,
+  ]
 }
 
 /**
@@ -54,21 +62,21 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
   const { lab, step, status, parts } = outcome
   if (status !== 'passed') {
     const part = nextPart(parts)
-    const cure = isFirstTaskDone(outcome) ? [`See the cure: ${cureOf(lab, step, paint)}`] : []
+    const cure = isFirstTaskDone(outcome) ? [`${cureLabel(lab)}: ${cureOf(lab, step, paint)}`] : []
     return part ? [...cure, `Next: ${namePart(part, paint)}`] : []
   }
   if (step.whole) return [`Next: ${paint.link('npm run lab small')} shows what is left.`]
 
   const next = await findNextStep(root, lab, step, signal)
   const experiment = hasExperiment(root, lab, step) ? [experimentOffer(step, paint)] : []
-  if (next) return [...experiment, ...nextStepLines(root, lab, next, paint)]
+  if (next) return [...experiment, ...nextStepLines(root, { lab, step: next, state: 'begun' }, paint)]
   if (!isInCore(lab, step)) return [...experiment, `Next: ${paint.link('npm run lab')} shows what is left.`]
 
   const nextLab = findNextLab(root, lab)
   const cluster = await runningCluster(root, directory)
   const ending = endOfCore(
     lab,
-    { nextLab, cluster, experiment: experiment.length > 0 ? step : undefined },
+    { nextLab, labs: readCatalog(root), cluster, experiment: experiment.length > 0 ? step : undefined },
     paint,
     PAGE_WIDTH,
   )
@@ -76,14 +84,20 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
   return ['', ...ending, ...(isLoaded ? ['', ...leadAtStart(root, [nextLab.number], paint)] : [])]
 }
 
+/** Only a first task with an experiment in the cluster has shown harm before. */
+function cureLabel({ core }: Lab): string {
+  return core.firstTask?.clusterNeeds ? 'See the cure' : 'See it at work'
+}
+
 export function namePart({ symbol, file, line }: Part, paint: Paint): string {
   return `${paint.strong(symbol)} (${paint.link(line === undefined ? file : `${file}:${line}`)})`
 }
 
-function nextStepLines(root: string, lab: Lab, step: Step, paint: Paint): string[] {
+function nextStepLines(root: string, { lab, step, state }: StepProgress, paint: Paint): string[] {
   const parts = readParts(root, lab, step)
   const part = nextPart(parts)
-  const named = `step ${step.id}, ${step.title}`
+  const named = `${isInCore(lab, step) ? '' : 'optional '}step ${step.id}, ${step.title}`
+  if (state === 'untested') return [`Next: ${named}. It is written, but not tested yet: ${paint.link('npm run lab')}`]
   if (!part || isKnownWrong(root, lab, step)) {
     return [`Next: ${named}. It does not pass yet. To see why: ${paint.link(`npm run lab ${step.id}`)}`]
   }

@@ -9,6 +9,7 @@ import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { outsideOfTests } from '#authoring/gate/command-line.ts'
+import { readNotes } from '#course/passes/note-file.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -71,6 +72,7 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     await cluster.says(/portsCollide passes its tests\.\nNext: hasFreePorts \(.*ports\.ts:\d+\)/)
     cluster.save(PORTS, solutionOf(PORTS))
     await cluster.says(/Step 3\.3 passes[\s\S]*Next: step 3\.2.*\n.*npm run guide 3\.2\n.*Write: podRequests/)
+    expect(readNotes(root, '03-scheduler').map(({ step }) => step)).toEqual(['3.3'])
   })
 
   it("names the learner's file if a function is gone, and shows a type error", async () => {

@@ -50,6 +50,10 @@ export function describeSuccesses(lab: Lab, outcomes: readonly StepOutcome[], sa
   return [...(passed.length > 0 ? [passes] : []), ...unfinished.map((each) => describeUnfinished(each, saved))]
 }
 
+export function describeMissingNote({ step: { id } }: StepOutcome): string {
+  return `Step ${id} also has tests with real containers. To run them, and to get its pass note: npm run lab ${id}`
+}
+
 /** About steps that only use the saved code. They must not sound like what the learner has just finished. */
 export function describeOtherSteps(lab: Lab, outcomes: readonly StepOutcome[]): string[] {
   const steps = lab.steps.filter(({ id }) => outcomes.some(({ step }) => step.id === id))

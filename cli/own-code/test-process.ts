@@ -2,11 +2,12 @@
  * Process entry: runs the tests of each begun step that uses a saved file, and sends the results to `run-tests.ts`. Its
  * argument is a `TestJob` as JSON. In the process that manages the cluster, a learner's mistake could end that process.
  *
- * These runs give no points, and write no pass note, because the tests with Docker are left out.
+ * The tests with Docker are left out, so a step that has some gets no pass note here.
  */
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
-import { type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
+import { containerTests, type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
+import { prepareNotes } from '#course/passes/note-file.ts'
 import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
 import { hasMistake, isNotBegun, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
@@ -27,6 +28,7 @@ import { solutionFile } from '#loading/whose-file.ts'
 import { leadAfterSave, namePart, stepAtWork } from './lead.ts'
 import {
   describeFailure,
+  describeMissingNote,
   describeOtherSteps,
   describePassedParts,
   describePlan,
@@ -71,6 +73,7 @@ const { files: saved, newest = saved, functions = [] } = job
 const lab: Lab = readCatalog().find(({ number }) => number === job.lab)!
 const paint = createPaint(job.hasColours ?? false)
 const keepVerdicts = prepareVerdicts(root, lab)
+const notePasses = prepareNotes(root, lab)
 const code = readLabCode(root, lab)
 const steps = lab.steps.map(withoutContainerTests).filter((step) => isBegun(step) && usesSavedFile(step))
 // A newer save has made this run useless, or the cluster has stopped.
@@ -118,8 +121,11 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
     outcomes.push(needsTrials ? await examine(runner, outcome) : outcome)
   }
   keepVerdicts(outcomes)
+  const withoutNote = outcomes.filter(({ step, status }) => status === 'passed' && needsContainers(step))
+  notePasses(outcomes.filter((outcome) => !withoutNote.includes(outcome)))
   const successes = outcomes.filter((outcome) => !hasFailed(outcome))
   const texts = isFirst ? describeSuccesses(lab, successes, functions) : describeOtherSteps(lab, successes)
+  if (isFirst) texts.push(...withoutNote.map(describeMissingNote))
   for (const text of texts) await send({ kind: 'note', text })
 
   // As in the report of `npm run lab`, one failure is explained. It comes last, so that it stays on the screen.
@@ -138,6 +144,10 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
   const diagnostics = rows((await diagnosticSearch?.rows(examined, paint)) ?? [], paint, PAGE_WIDTH)
   if (diagnostics.length > 0) await send({ kind: 'note', text: indent(diagnostics, 4).join('\n') })
   return outcomes
+}
+
+function needsContainers({ id }: Step): boolean {
+  return lab.steps.some((step) => step.id === id && containerTests(step).length > 0)
 }
 
 /** Right code can have skipped tests, too, or run out of time on a busy machine. */

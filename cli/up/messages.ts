@@ -10,7 +10,7 @@ import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { asOwner } from '#cluster/processes/rights.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
-import { ownSteps } from '#course/runner/reports/running-parts.ts'
+import { MAX_LISTED_LABS, ownSteps } from '#course/runner/reports/running-parts.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { counted } from '#kit/counted.ts'
@@ -114,7 +114,9 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   if (flags.cloud) lines.push('', paint.open(CLOUD_NOTE))
   for (const limit of limits) lines.push('', paint.open(limit))
   if (flags.mine) lines.push('', ...ownCodeLines(directory, flags, flags.detach ?? false))
-  for (const line of standIns(runningLabs(directory, flags), (lab) => flags.small?.includes(lab) ?? false))
+  const running = runningLabs(directory, flags)
+  const isBrief = parseMine(running).length > MAX_LISTED_LABS
+  for (const line of standIns(running, (lab) => flags.small?.includes(lab) ?? false, repositoryRoot, isBrief))
     lines.push(paint.open(line))
   if (flags.watch)
     lines.push('', 'Save a file of your lab, and the cluster loads it. This terminal shows what it does.')

@@ -9,6 +9,8 @@ import { courseSteps, type Lab, type Step } from './catalog.ts'
 const SUGGESTED_ORDER = [3, 4, 5, 6, 2, 1]
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
+export const FINALE_OF_LABS = 'npm run finale -- --labs'
+
 export function isInCore(lab: Lab, step: Step): boolean {
   return lab.core.steps.includes(step.id)
 }
@@ -50,6 +52,12 @@ export function startCommand(...labs: readonly Lab[]): string {
   return `npm start -- --mine ${numbers.join()} --watch`
 }
 
+/** An edition may have fewer labs. */
+export function allCoresDone({ length }: readonly Lab[]): string {
+  if (length <= 2) return `You have finished ${length === 1 ? 'the core' : 'both cores'} of this course.`
+  return `You have finished all ${NUMBER_WORDS[length] ?? length} cores.`
+}
+
 /** "about 3 hours". Empty if the steps have no estimate. */
 export function timeOf(steps: readonly Step[]): string {
   return aboutHours(steps.reduce((sum, step) => sum + (step.hours ?? 0), 0))
@@ -81,5 +89,5 @@ function kindOf(lab: Lab, step: Step): string {
   const { steps } = lab.core
   if (isInCore(lab, step)) return `Step ${steps.indexOf(step.id) + 1} of the ${steps.length} in the core`
   if (step.whole) return step.star ? 'An advanced small component' : 'A small component'
-  return step.star ? 'An advanced extension' : 'An extension'
+  return step.star ? 'An optional, advanced step' : 'An optional step'
 }

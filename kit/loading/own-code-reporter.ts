@@ -20,6 +20,8 @@ import type { LoopPlace } from './loop-limit.ts'
 import { createRefusalFilter } from './refusals.ts'
 
 const TICK_MS = 250
+/** Usually, only the first call of a function is reported. The finale wants to hear of later ones, too. */
+const REPEAT_CALLS_MS = 1_000
 /** No timer fires during an endless loop, so one that prints cannot fill the disk. */
 const MAX_LINES_PER_TICK = 500
 /** A line of `createLog`, or a warning of Node. */
@@ -54,6 +56,7 @@ setInterval(() => {
   loops.tick()
   printedLines = 0
 }, TICK_MS).unref()
+if (process.env.CLUSTER_REPEATS_CALLS) setInterval(() => called.clear(), REPEAT_CALLS_MS).unref()
 failureListeners.push(reportFailure)
 
 function report(text: string): void {

@@ -23,6 +23,8 @@ export interface BootOptions {
   readonly watch?: boolean | undefined
   /** The learner's code to begin with. Our files stand in for those that it lacks. Default: as it is on the disk. */
   readonly texts?: OwnTexts | undefined
+  /** The components report each second which of the learner's functions they have called, and not only first calls. */
+  readonly repeatsCalls?: boolean | undefined
   /** Is called when all processes have been started, which is before the cluster is ready. */
   readonly onStarted?: ((started: StartedComponents) => void) | undefined
   /** Of these labs, only these files run, given from the root. */

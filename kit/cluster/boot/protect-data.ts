@@ -31,8 +31,10 @@ export async function protectData(boot: Boot, inVolume: boolean): Promise<WayBac
 export function mentionWayBack(boot: Boot, wayBack: WayBack): void {
   const { directory, warn } = boot
   if (!wayBack.isLatestRun) return
-  warn(describeWayBack(wayBack, directory.name, 'If objects are missing or wrong'))
-  if (ownStoringLabs(boot).length === 0) recordWayBack(directory, { ...wayBack, isLatestRun: false })
+  const runsOurs = ownStoringLabs(boot).length === 0
+  const whoseCode = runsOurs ? 'This start runs our code of labs 1 and 2, but the one before it ran yours. ' : ''
+  warn(whoseCode + describeWayBack(wayBack, directory.name, 'If objects are missing or wrong'))
+  if (runsOurs) recordWayBack(directory, { ...wayBack, isLatestRun: false })
 }
 
 function ownStoringLabs({ options }: Boot): number[] {

@@ -69,6 +69,7 @@ function startProcesses(
     environmentFor: (component) => ({
       ...nodeOptionsOf(component.program).environment,
       ...tracing?.(component),
+      CLUSTER_REPEATS_CALLS: options.repeatsCalls ? '1' : undefined,
       CLUSTER_LEASE_IDENTITY: codeFor(component) && identity,
     }),
     codeFor,

@@ -31,15 +31,18 @@ export function recordWayBack(directory: ClusterDirectory, wayBack: WayBack): vo
 
 /** @param condition when to take the way back: "If objects are missing" */
 export function describeWayBack({ labs, copy }: WayBack, cluster: string, condition: string): string {
-  const risk = `This cluster has been started for your code of lab ${labs.join(' and ')}, where a mistake can damage its data.`
+  const risk = `A mistake in your lab ${labs.join(' or ')} can damage this cluster's data.`
   const command = (words: string) => `    ${commandFor(cluster, words)}`
   const way = copy
     ? [
-        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before that:`,
+        `${condition}, go back to the copy of ${dateOfCopy(copy)}, which the kit made before your code ran:`,
         command('down'),
         command(`restore ${copy}`),
       ]
-    : [`The cluster began that way, so there is no copy. ${condition}, delete the data:`, command('down --delete-data')]
+    : [
+        `The cluster began with your code, so there is no copy. ${condition}, delete the data:`,
+        command('down --delete-data'),
+      ]
   return [risk, ...way].join('\n')
 }
 

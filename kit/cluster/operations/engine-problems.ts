@@ -8,7 +8,7 @@ import { DEMO_IMAGE, PAUSE_IMAGE } from '../images/recipes.ts'
 import { CLUSTER_LABEL, FOLDER_LABEL } from '../network/network.ts'
 import { dockerNamesOf } from '../network/ownership.ts'
 import { runningState } from '../processes/running-state.ts'
-import { startCommand } from '../small/small-cluster.ts'
+import { startCommand } from '../processes/start-command.ts'
 
 const IMAGES_OF_PODS = [PAUSE_IMAGE, DEMO_IMAGE, ...SHOP_RELEASES.map(({ version }) => shopImage(version))]
 

@@ -15,7 +15,7 @@ import { readLayout } from '../network/layout.ts'
 import { killContainersOfNode, nodeContainerName, startNodeContainer } from '../network/node-container.ts'
 import { sendPowerRequest } from '../processes/control-socket.ts'
 import { componentsOfNode, switchedOffNote } from '../processes/running-state.ts'
-import { startCommand } from '../small/small-cluster.ts'
+import { startCommand } from '../processes/start-command.ts'
 import { bundleAgain, demandRunning, waitForSupervisor } from './control-component.ts'
 import { otherEngine } from './engine-problems.ts'
 

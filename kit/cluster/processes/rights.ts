@@ -23,7 +23,11 @@ export async function demandRightsFor(directory: ClusterDirectory): Promise<void
 
 /** For advice from the start of a cluster: the command with `sudo`, if this start had it. */
 export function asOwner(command: string): string {
-  return process.getuid?.() === 0 && process.env.SUDO_UID ? withSudo(command) : command
+  return isUnderSudo() ? withSudo(command) : command
+}
+
+export function isUnderSudo(): boolean {
+  return process.getuid?.() === 0 && Boolean(process.env.SUDO_UID)
 }
 
 /** Advice for a file of root. `chown -R` would also change the files of volumes and images, whose owners matter. */

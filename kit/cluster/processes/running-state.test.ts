@@ -9,9 +9,9 @@ import { bundle } from '#loading/bundle.mjs'
 import { clusterDirectory, createDirectories, writeJsonFile } from '../data/cluster-directory.ts'
 import { lastStartOf, recordStart } from '../data/last-start.ts'
 import { tearDown } from '../operations/teardown.ts'
-import { startCommand } from '../small/small-cluster.ts'
 import { openControlSocket } from './control-socket.ts'
 import { orphanedComponents, runningState } from './running-state.ts'
+import { startCommand } from './start-command.ts'
 
 it.runIf(process.platform === 'linux')('finds processes of the cluster on a machine without ps', async () => {
   const base = mkdtempSync(join(tmpdir(), 'teardown-'))

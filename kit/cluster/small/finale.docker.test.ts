@@ -54,6 +54,9 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     finale.stdin.write('r\n')
     await eventually(async () => expect((await who()).version).toBe('2'), WITHIN_MS)
 
+    finale.stdin.write('c\n')
+    await eventually(async () => expect(output).toMatch(/Done, as with: docker kill \w{12}/), WITHIN_MS)
+
     finale.stdin.write('e\n')
     await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)
 

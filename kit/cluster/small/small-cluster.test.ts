@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readUpFlags } from '#cli/cluster-options.ts'
 import { clusterDirectory, createDirectories } from '../data/cluster-directory.ts'
+import { startCommand } from '../processes/start-command.ts'
 import { openFileDisk } from './file-disk.ts'
-import { claimDirectory, startCommand } from './small-cluster.ts'
+import { claimDirectory } from './small-cluster.ts'
 
 const base = mkdtempSync(join(tmpdir(), 'small-cluster-'))
 afterAll(() => rmSync(base, { recursive: true }))

@@ -2,8 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { lockHolders } from '#kit/system/folder-lock.ts'
-import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState } from '../data/cluster-state.ts'
+import { type ClusterDirectory, clusterDirectory, createDirectories } from '../data/cluster-directory.ts'
 
 /** The labs whose components are the small ones. */
 export type SmallLabs = readonly number[]
@@ -36,24 +35,6 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
   }
   createDirectories(directory)
   writeFileSync(join(root, 'small'), 'The data of this cluster is that of "npm start -- --small".\n')
-}
-
-/**
- * The command that starts this cluster again. While it has a state file, the command runs the same code as now, unless
- * `changes` name other code.
- */
-export function startCommand(directory: ClusterDirectory, changes?: Pick<ClusterState, 'mine' | 'watch'>): string {
-  const { mine, watch, small, runtime, cloud } = { ...readJsonFile<ClusterState>(directory.stateFile), ...changes }
-  const isSmall = hasSmallData(directory)
-  const flags: string[] = []
-  if (isSmall) flags.push('--small')
-  else if (small) flags.push(`--small ${small.join()}`)
-  if (directory.name !== (isSmall ? SMALL_CLUSTER : 'default')) flags.push(`--name ${directory.name}`)
-  if (mine) flags.push(`--mine ${mine}`)
-  if (watch) flags.push('--watch')
-  if (runtime && runtime !== 'docker') flags.push(`--runtime ${runtime}`)
-  if (cloud) flags.push('--cloud')
-  return flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
 }
 
 /** For a command without `--name`: the default cluster, unless only the small one runs. */

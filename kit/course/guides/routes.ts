@@ -3,9 +3,9 @@
  * the book. The Markdown, the terminal and the site all take the way on, and its name, from here.
  */
 import { guideSection, type Lab } from '../catalog.ts'
-import { inSuggestedOrder } from '../core.ts'
+import { inSuggestedOrder, isInCore } from '../core.ts'
 import { readLabPages } from './guide-files.ts'
-import { readingPath, type Stop, titleOf, wayOn } from './reading-path.ts'
+import { EPILOGUE, readingPath, type Stop, titleOf, wayOn } from './reading-path.ts'
 
 export const FOR_BUILDERS = 'Next for builders'
 export const IN_THE_BOOK = 'Next in the book'
@@ -32,8 +32,8 @@ export function readRoutes(root: string, labs: readonly Lab[]): Routes {
     const nextLab = guides.slice(at + 1).flatMap((later) => later.stops)[0]
     const endOfCore = stops.findLast(({ id }) => lab.core.steps.includes(id))
     for (const [index, stop] of stops.entries()) {
-      // After the last core, and after an extension, a builder stays in the lab until it has no more pages.
-      const next = (stop === endOfCore && nextLab) || stops[index + 1] || nextLab
+      // The last core leads to the book's end. After an optional step, a builder stays in the lab until it has no more pages.
+      const next = stop === endOfCore ? (nextLab ?? EPILOGUE) : (stops[index + 1] ?? nextLab)
       if (next) forBuilders.set(stop.id, next)
     }
     const afterCore = endOfCore && forBuilders.get(endOfCore.id)
@@ -64,6 +64,7 @@ export function waysOn({ path, forBuilders }: Routes, id: string): Way[] {
 function stopsOf(root: string, lab: Lab): Stop[] {
   return readLabPages(root, lab).map(({ id, source, markdown }) => {
     const step = lab.steps.find((each) => each.id === id)
-    return { id, title: titleOf(markdown), source: step ? guideSection(lab, step) : source }
+    const title = titleOf(markdown) + (step && !isInCore(lab, step) ? ' (optional)' : '')
+    return { id, title, source: step ? guideSection(lab, step) : source }
   })
 }

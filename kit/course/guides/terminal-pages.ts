@@ -48,6 +48,11 @@ export function guideOfStep(root: string, lab: Lab, step: Step): string {
   return `${text}\n<details><summary>${title}</summary>\n\n${shared}</details>\n`
 }
 
+/** The section "See it" of a step's guide, up to the next heading of its level. */
+export function experimentIn(guide: string): string | undefined {
+  return /^(#+) See it\n[\s\S]*?(?=^\1 |(?![\s\S]))/m.exec(guide)?.[0]
+}
+
 /** Moves the headings of a page one level down, so that it can stand below a title. */
 function asSection(page: string): string {
   return page.startsWith('# ') ? page.replace(/^```[\s\S]*?^```$|^(?=#+ )/gm, (code) => code || '#') : page

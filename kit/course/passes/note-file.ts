@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { handOver } from '#kit/system/hand-over.mjs'
 import { listOwnFiles } from '#loading/own-files.ts'
 import type { Lab, Step } from '../catalog.ts'
 import { makeNote } from './make-note.ts'
@@ -58,6 +59,8 @@ export function keepNotes(
     const text = printNotes([...known.filter((note) => !includes(withdrawn, note)), ...added])
     if (text === printNotes(known)) return false
     writeFiles(root, [[file, text]])
+    // A cluster under `--watch` may run with sudo.
+    handOver(root, [join(root, file)])
     return added.length > 0
   } catch (error) {
     console.error(`The steps that pass could not be noted for handing in: ${(error as Error).message}`)

@@ -52,7 +52,7 @@ export function sidebar(book: Book, current: string): string {
   const hasCurrent = (pages: readonly BookPage[]) => pages.some(({ file }) => file === current)
   const items = partsOf(book).map(({ opening, chapters, extensions }) => {
     if (chapters.length === 0 || !hasCurrent([opening, ...chapters, ...extensions])) return item(opening)
-    const fold = `<details${hasCurrent(extensions) ? ' open' : ''}><summary>Extensions</summary>${list(extensions)}</details>`
+    const fold = `<details${hasCurrent(extensions) ? ' open' : ''}><summary>Optional steps</summary>${list(extensions)}</details>`
     return item(opening, list(chapters) + (extensions.length > 0 ? fold : ''))
   })
   return `<ul>${items.join('\n')}</ul>
@@ -165,7 +165,7 @@ function tableOfContents(book: Book): string {
     ({ opening, chapters, extensions }) => `<section class="book-chapter">
 <h2>${row(opening, [opening, ...chapters.filter(({ isInDepth }) => !isInDepth)])}</h2>
 ${chapters.length > 0 ? list(chapters) : ''}
-${extensions.length > 0 ? `<details class="extensions"><summary>Extensions</summary>${list(extensions)}</details>` : ''}
+${extensions.length > 0 ? `<details class="extensions"><summary>Optional steps</summary>${list(extensions)}</details>` : ''}
 </section>`,
   )
   return parts.join('\n')

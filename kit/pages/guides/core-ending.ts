@@ -3,7 +3,7 @@
  * `site/page/progress.ts` fills in how far they are.
  */
 import type { Lab } from '#course/catalog.ts'
-import { coreSteps, labAfter, startCommand } from '#course/core.ts'
+import { coreSteps, FINALE_OF_LABS, labAfter, startCommand } from '#course/core.ts'
 import { type Book, readingPage } from '../book/book.ts'
 import type { LabContent } from '../course-data/lab-data.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -42,6 +42,7 @@ It needs kubectl, and either Docker or the flag <code>--runtime fake</code>, whi
 Type all other commands in a second terminal, after the line with <code>KUBECONFIG</code> that the start prints.</p>
 ${lab.core.edit ? `<p>${escapeHtml(lab.core.edit).replace(/`([^`]+)`/g, '<code>$1</code>')}</p>` : ''}
 ${linksToExperiments(lab, lastStep, book)}
+<p>After your last core, <code>${FINALE_OF_LABS}</code> <a href="own-code.html#the-finale">runs the shop on your own Kubernetes</a>.</p>
 <h2>Your steps <span class="count"></span></h2>
 ${stepLists(lab)}
 <p>${onward}</p>

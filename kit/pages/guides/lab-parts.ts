@@ -52,7 +52,7 @@ export function stepLists(lab: Lab): string {
   const others = inLearningOrder(lab).filter((step) => !isInCore(lab, step))
   const listOf = (steps: readonly Step[]) => `<ul>${steps.map((step) => stepItem(lab, step)).join('')}</ul>`
   return `${listOf(coreSteps(lab))}
-<details class="extensions"><summary>Extensions. A ★ means advanced</summary>${listOf(others)}</details>`
+<details class="extensions"><summary>Optional steps. A ★ means advanced</summary>${listOf(others)}</details>`
 }
 
 function stepItem(lab: Lab, step: Step): string {

@@ -94,7 +94,7 @@ function withNeighbours(
       html: stepScreen(catalog, lab, step, html),
       isScreen: true,
       progress: stepProgress(lab, step),
-      group: isInCore(lab, step) ? 'Core' : 'Extensions',
+      group: isInCore(lab, step) ? 'Core' : 'Optional steps',
     }
   })
 }

@@ -15,7 +15,7 @@ import { labCard } from '../guides/lab-parts.ts'
 import { livingClusterMarkup } from './living-cluster-markup.ts'
 
 const DOORS = [
-  ['map.html#labs', 'Extensions', 'Go deeper in a lab: snapshots, preemption, rolling updates, network policies.'],
+  ['map.html#labs', 'Optional steps', 'Go deeper in a lab: snapshots, preemption, rolling updates, network policies.'],
   ['map.html#incidents', 'Incidents', "Find the fault. You get a broken cluster, a colleague's report, and kubectl."],
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['workshop.html', 'Teachers', 'Teach it: a workshop of 90 minutes to two days, or a term with grades.'],

@@ -34,7 +34,7 @@ estimates.</p>
 </section>
 <section id="labs" data-counts="points">
 <h2>Then: the cores of the labs</h2>
-<p>Each lab also has extensions, for later. All steps together: <span class="count"></span></p>
+<p>Each lab also has optional steps, for later. All steps together: <span class="count"></span></p>
 <div class="way">${inSuggestedOrder(labs).map(labGroup).join('\n')}</div>
 </section>
 <section id="incidents" data-counts="incidents">

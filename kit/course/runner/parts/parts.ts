@@ -21,6 +21,12 @@ export function readLabParts(root: string, lab: Lab): LabPart[] {
   })
 }
 
+/** The parts that the learner has written for the lab's big component, or for its small ones. */
+export function writtenFunctions(root: string, lab: Lab, isSmall = false): LabPart[] {
+  const steps = lab.steps.filter(({ whole = false }) => whole === isSmall)
+  return readLabParts(root, lab).filter(({ step, written }) => written && steps.some(({ id }) => id === step))
+}
+
 /**
  * The outcomes of the steps of which nothing is written yet. The gate proves that their tests fail, so nobody need run
  * them.

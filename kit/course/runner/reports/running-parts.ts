@@ -16,6 +16,9 @@ import { readForTrial } from '../parts/solution-files.ts'
 import { type LabPart, writtenParts } from '../parts/written-parts.ts'
 import { knownVerdicts } from '../session/known-verdicts.ts'
 
+/** With more labs, the lists of their steps would push what matters off the screen. */
+export const MAX_LISTED_LABS = 2
+
 type RunningPart = LabPart & { readonly runs: boolean }
 
 /**
@@ -32,7 +35,9 @@ export function ownSteps(
 ): string[] {
   const own = parseMine(mine, root)
   const labs = own.length === 0 ? [] : readCatalog(root).filter(({ number }) => own.includes(number))
-  return labs.flatMap((lab) => {
+  const isBrief = labs.length > MAX_LISTED_LABS
+  const runningLabs: number[] = []
+  const lines = labs.flatMap((lab) => {
     const steps = isSmall(lab.number) ? lab.steps.filter(({ whole }) => whole) : courseSteps(lab)
     const parts = runningParts(readLabParts(root, lab), lab, functions).filter(({ step }) =>
       steps.some(({ id }) => id === step),
@@ -50,7 +55,8 @@ export function ownSteps(
     const places: string[] = []
     if (finished.length > 0) places.push(`in ${namesOf(lab, finished)}`)
     if (partly.length > 0) places.push(`in parts of ${namesOf(lab, partly)}`)
-    const sentences = places.length > 0 ? [`your code runs ${places.join(', and ')}.`] : []
+    if (places.length > 0) runningLabs.push(lab.number)
+    const sentences = places.length > 0 && !isBrief ? [`your code runs ${places.join(', and ')}.`] : []
     if (unused.length > 0) sentences.push(`no component of this cluster uses your code of ${namesOf(lab, unused)}.`)
     if (untested.length > 0) {
       sentences.push(`your present code of ${namesOf(lab, untested)} has not passed "npm run lab" yet.`)
@@ -61,6 +67,13 @@ export function ownSteps(
       ...whyIdle(root, ofUnfinished),
     ]
   })
+  return isBrief ? [describeInBrief(runningLabs), ...lines] : lines
+}
+
+function describeInBrief(labs: readonly number[]): string {
+  if (labs.length === 0) return 'You have written nothing for these components yet, so the solutions run.'
+  const names = `${labs.length === 1 ? 'lab' : 'labs'} ${listed(labs.map(String))}`
+  return `Your code of ${names} runs. The solution stands in for what you have not written.`
 }
 
 /**

@@ -15,11 +15,13 @@ export function unwrittenSteps(root: string, lab: Lab, among: readonly Step[] = 
  * For a cluster that runs a learner's labs: a sentence for each lab that is not finished.
  *
  * @param isSmall whether the cluster runs the small component of this lab
+ * @param isBrief the caller has said already that the solution stands in
  */
 export function standIns(
   mine: string | undefined,
   isSmall: (lab: number) => boolean = () => false,
   root = repositoryRoot,
+  isBrief = false,
 ): string[] {
   const own = parseMine(mine, root)
   if (own.length === 0) return []
@@ -31,9 +33,9 @@ export function standIns(
     const steps = unwrittenSteps(root, lab, among)
     const isBegun = readLabParts(root, lab).some(({ step, written }) => written && among.some(({ id }) => id === step))
     const lines: string[] = []
-    if (!isBegun) {
+    if (!isBegun && !isBrief) {
       lines.push(`${about}: you have written nothing for this component yet, so the solution runs.`)
-    } else if (steps.length > 0) {
+    } else if (steps.length > 0 && !isBrief) {
       lines.push(`${about}: the solution stands in for what you have not written in ${namesOf(lab, steps)}.`)
     }
     if (!isSmall(lab.number) && unwrittenSteps(root, lab, small).length < small.length) {

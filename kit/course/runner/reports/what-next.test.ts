@@ -22,13 +22,14 @@ describe.each(labs)('lab $number', (lab) => {
     stop: 'Ctrl-C',
     startWith: (more) => `npm start with ${more.join()}`,
   })
-  const ending = (cluster?: RunningCluster) => endOfCore(lab, { nextLab, cluster, experiment: core.at(-1) }, paint, 76)
+  const ending = (cluster?: RunningCluster) =>
+    endOfCore(lab, { nextLab, labs, cluster, experiment: core.at(-1) }, paint, 76)
 
   it('leads from a step to its experiment and to the next step, and offers a cluster only if none runs', () => {
     const end = (cluster?: RunningCluster) =>
       endOfStep(lab, core[0]!, { nextStep: core[1], cluster, experiment: core[0] }, paint, false).join('\n')
     expect(end()).toContain(`Next: npm run lab ${core[1]!.id} `)
-    expect(end()).toContain(`npm run guide ${core[0]!.id}, under "See it"`)
+    expect(end()).toContain(`npm run guide ${core[0]!.id} see`)
     expect(end()).toContain('npm start')
     expect(end(watching(lab.number))).not.toContain('npm start')
   })
@@ -44,7 +45,7 @@ describe.each(labs)('lab $number', (lab) => {
     expect(text).toContain(lab.core.built)
     expect(text).toContain(`npm start -- --mine ${lab.number} --watch  `)
     expect(/Next +npm run lab (\d)/.exec(text)?.[1]).toBe({ 3: '4', 4: '5', 5: '6', 6: '2', 2: '1' }[lab.number])
-    expect(text).toContain('other steps')
+    expect(text).toContain('optional steps')
     expect(ending().filter((line) => line.length > 78 && !line.includes('`'))).toEqual([])
   })
 
@@ -61,7 +62,13 @@ describe.each(labs)('lab $number', (lab) => {
 
 it("shows a teacher's own edit at the end of a core", () => {
   const lab = { ...labs[0]!, core: { ...labs[0]!.core, edit: 'Remove a line.' } }
-  const lines = endOfCore(lab, { nextLab: undefined, cluster: undefined, experiment: undefined }, paint, 76)
+  const lines = endOfCore(lab, { nextLab: undefined, labs, cluster: undefined, experiment: undefined }, paint, 76)
   expect(lines).toContain('Try it  Remove a line.')
   expect(lines.join(' ')).not.toContain('See it')
+})
+
+it('says first that all cores are finished, whichever was the last, and leads to the finale', () => {
+  const lines = endOfCore(labs[3]!, { nextLab: undefined, labs, cluster: undefined, experiment: undefined }, paint, 76)
+  expect(lines[0]).toBe('You have finished all six cores.')
+  expect(lines.join('\n')).toMatch(/^Next +npm run finale -- --labs /m)
 })

@@ -1,10 +1,20 @@
 /** What lies ahead: after a lab's first task, and after a step, a core or a lab that passes. */
 import type { Lab, Step } from '../../catalog.ts'
-import { coreSteps, startCommand, timeOf, wholeComponentOf } from '../../core.ts'
+import {
+  allCoresDone,
+  coreSteps,
+  FINALE_OF_LABS,
+  isInCore,
+  startCommand,
+  timeOf,
+  wholeComponentOf,
+} from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { STAR, scoreOf } from './lab-report.ts'
+
+export const FINALE_TEXT = 'runs the shop on your own Kubernetes'
 
 /** A cluster that runs in the learner's folder. */
 export interface RunningCluster {
@@ -23,6 +33,12 @@ export interface Onward {
   readonly experiment: Step | undefined
 }
 
+export interface AfterCore extends Onward {
+  /** Undefined if all cores are finished. */
+  readonly nextLab: Lab | undefined
+  readonly labs: readonly Lab[]
+}
+
 export function restOfLab(lab: Lab, paint: Paint): string[] {
   const time = timeOf(coreSteps(lab))
   const whole = wholeComponentOf(lab)
@@ -34,21 +50,22 @@ export function restOfLab(lab: Lab, paint: Paint): string[] {
 
 export function endOfCore(
   lab: Lab,
-  { nextLab, cluster, experiment }: Onward & { readonly nextLab: Lab | undefined },
+  { nextLab, labs, cluster, experiment }: AfterCore,
   paint: Paint,
   width: number,
 ): string[] {
   const row = (label: string, text: string) => `${paint.quiet(label.padEnd(8))}${text}`
   const offer = (label: string, command: string, text: string) =>
-    row(label, `${padEnd(paint.link(command), 20)} ${text}`)
+    row(label, `${padEnd(paint.link(command), FINALE_OF_LABS.length)} ${text}`)
   const rows: string[] = []
   if (!cluster) rows.push(row('Run it', `${paint.link(startCommand(lab))}   needs Docker and kubectl`))
   else if (!isWatching(cluster, lab))
     rows.push(row('Run it', stopFirst(cluster)), row('', paint.link(cluster.startWith([lab.number]))))
-  if (experiment) rows.push(offer('See it', `npm run guide ${experiment.id}`, `has an experiment, under "See it"`))
+  if (experiment) rows.push(offer('See it', experimentCommand(experiment), 'shows the experiment of this step'))
   if (lab.core.edit)
     rows.push(...wrap(lab.core.edit, width - 8).map((line, index) => row(index === 0 ? 'Try it' : '', line)))
   if (nextLab) rows.push(offer('Next', `npm run lab ${nextLab.number}`, nextLab.title))
+  else rows.push(offer('Next', FINALE_OF_LABS, FINALE_TEXT))
   if (nextLab && !isWatching(cluster, nextLab)) {
     const command = cluster?.startWith([lab.number, nextLab.number]) ?? startCommand(lab, nextLab)
     const stop = cluster ? ` ${stopFirst(cluster)}` : ''
@@ -56,9 +73,9 @@ export function endOfCore(
     rows.push(...[...wrap(text, width - 8), paint.link(command)].map((line) => row('', line)))
   }
   const others = lab.steps.length - lab.core.steps.length
-  if (others > 0) rows.push(offer(nextLab ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${others} other steps`))
+  if (others > 0) rows.push(offer('Or', `npm run guide ${lab.number}`, `lists this lab's ${others} optional steps`))
   return [
-    paint.good(`You have finished the core of lab ${lab.number}.`),
+    paint.good(nextLab ? `You have finished the core of lab ${lab.number}.` : allCoresDone(labs)),
     ...(lab.core.built ? wrap(lab.core.built, width) : []),
     '',
     ...rows,
@@ -91,7 +108,7 @@ export function endOfStep(
 ): string[] {
   const passes = paint.good(`Step ${step.id} passes.`)
   const [key, command, what] = nextStep
-    ? ['n', `npm run lab ${nextStep.id}`, nextStep.title]
+    ? ['n', `npm run lab ${nextStep.id}`, titleInOffer(lab, nextStep)]
     : ['a', `npm run lab ${lab.number}`, 'the whole lab']
   const onward = `${paint.link(watching ? key : command)}  ${what}`
   const next = `${passes}   Next: ${onward}`
@@ -111,8 +128,16 @@ export function endOfSmallComponent(lab: Lab, step: Step, hasSmallCluster: boole
   return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(offersStart ? [start] : [])]
 }
 
-export function experimentOffer({ id }: Step, paint: Paint): string {
-  return `See it in the cluster: ${paint.link(`npm run guide ${id}`)}, under "See it"`
+export function experimentOffer(step: Step, paint: Paint): string {
+  return `See it in the cluster: ${paint.link(experimentCommand(step))}`
+}
+
+export function titleInOffer(lab: Lab, step: Step): string {
+  return isInCore(lab, step) ? step.title : `${step.title} (optional)`
+}
+
+function experimentCommand({ id }: Step): string {
+  return `npm run guide ${id} see`
 }
 
 export function isWatching(cluster: RunningCluster | undefined, { number }: Lab): boolean {

@@ -11,20 +11,21 @@ import { readCode, readNotes } from '../../passes/note-file.ts'
 import { hashOfCode, isCurrent } from '../../passes/pass-note.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { isSettled } from '../reports/lab-report.ts'
+import { hashTrees } from './result-cache.ts'
 
-/** By the id of a step. The hash is that of the code that was tested. */
+/** By the id of a step. The hash is that of the code that was tested, its tests, and the lab's given code. */
 type Verdicts = Record<string, { readonly hash: string; readonly status: StepStatus } | undefined>
 
 type Judged = Pick<StepOutcome, 'step' | 'status' | 'leftOutBy'>
 
 /** Call it before the tests run, and its result afterwards, because the learner may save a file in between. */
 export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Judged[]) => void {
-  const texts = readCode(root, lab.name)
+  const hashOf = hashesOf(root, lab)
   return (outcomes) => {
     const judged = outcomes.filter(({ status, leftOutBy }) => status !== 'not begun' && !leftOutBy)
     if (judged.length === 0) return
     const verdicts = readVerdicts(root, lab)
-    for (const each of judged) verdicts[each.step.id] = { hash: hashOf(lab, each.step, texts), status: each.status }
+    for (const each of judged) verdicts[each.step.id] = { hash: hashOf(each.step), status: each.status }
     try {
       writeFiles(root, [[fileOf(lab), JSON.stringify(verdicts)]])
     } catch {
@@ -37,10 +38,11 @@ export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Jud
 export function knownVerdicts(root: string, lab: Lab): (step: Step) => boolean | undefined {
   const texts = readCode(root, lab.name)
   const verdicts = readVerdicts(root, lab)
+  const hashOf = hashesOf(root, lab)
   const notes = readNotes(root, lab.name).filter((note) => isCurrent(note, (path) => texts.get(path)))
   return (step) => {
     const verdict = verdicts[step.id]
-    if (verdict?.hash === hashOf(lab, step, texts)) return isSettled(verdict)
+    if (verdict?.hash === hashOf(step)) return isSettled(verdict)
     return notes.some((note) => note.step === step.id) ? true : undefined
   }
 }
@@ -49,7 +51,7 @@ export function knownVerdicts(root: string, lab: Lab): (step: Step) => boolean |
 export function isKnownWrong(root: string, lab: Lab, step: Step): boolean {
   const verdict = readVerdicts(root, lab)[step.id]
   const isWrong = verdict?.status === 'wrong' || verdict?.status === 'broken'
-  return isWrong && verdict?.hash === hashOf(lab, step, readCode(root, lab.name))
+  return isWrong && verdict?.hash === hashesOf(root, lab)(step)
 }
 
 /** The steps that passed when they last ran, even if their code has changed since. */
@@ -58,8 +60,11 @@ export function passedLastTime(root: string, lab: Lab): Step[] {
   return lab.steps.filter(({ id }) => verdicts[id]?.status === 'passed')
 }
 
-function hashOf(lab: Lab, step: Step, texts: ReadonlyMap<string, string>): string {
-  return hashOfCode(JSON.stringify(makeNote(step, lab.steps, texts).files))
+/** The returned function describes the files as they are now. */
+function hashesOf(root: string, lab: Lab): (step: Step) => string {
+  const texts = readCode(root, lab.name)
+  const ours = hashTrees(root, [`labs/${lab.name}/tests`, `labs/${lab.name}/given`], [])
+  return (step) => hashOfCode(JSON.stringify([makeNote(step, lab.steps, texts).files, ours]))
 }
 
 /** A damaged file counts as none. */

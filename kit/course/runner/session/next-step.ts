@@ -1,16 +1,76 @@
 /**
  * What is next? `npm run lab` and the terminal of a cluster under `--watch` both ask here.
  *
- * Guarantees: a finished step is never next, and a core counts as finished only if each of its steps has passed.
+ * Guarantees: a finished step is never next, and a step is finished only if its present code has passed its tests.
  */
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
-import { coreSteps, inLearningOrder, inSuggestedOrder, isInCore } from '../../core.ts'
-import { isNotBegun } from '../outcomes/outcome.ts'
+import { coreSteps, extensionsOf, inLearningOrder, inSuggestedOrder, isInCore } from '../../core.ts'
+import { isNotBegun, type StepOutcome } from '../outcomes/outcome.ts'
 import { readLabParts } from '../parts/parts.ts'
 import { isSettled } from '../reports/lab-report.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
 import { judgeSteps } from './judge-steps.ts'
 import { knownVerdicts, prepareVerdicts } from './known-verdicts.ts'
+
+/** A step is `untested` if all its parts are written, and no verdict is known. */
+export type StepState = 'untouched' | 'begun' | 'untested' | 'finished'
+
+export interface StepProgress {
+  readonly lab: Lab
+  readonly step: Step
+  readonly state: StepState
+}
+
+/** What is known about the lab's steps without running a test. */
+export function readProgress(root: string, lab: Lab): StepProgress[] {
+  const parts = readLabParts(root, lab)
+  const passes = knownVerdicts(root, lab)
+  function stateOf(step: Step): StepState {
+    const own = parts.filter((part) => part.step === step.id)
+    if (own.some(({ written }) => !written)) return isNotBegun(own) ? 'untouched' : 'begun'
+    if (passes(step) === undefined) return 'untested'
+    return passes(step) ? 'finished' : 'begun'
+  }
+  return lab.steps.map((step) => ({ lab, step, state: stateOf(step) }))
+}
+
+/** The same for a step whose tests have just run. */
+export function progressOf(outcome: StepOutcome): StepProgress {
+  const { lab, step, status } = outcome
+  if (isSettled(outcome)) return { lab, step, state: 'finished' }
+  return { lab, step, state: status === 'not begun' ? 'untouched' : 'begun' }
+}
+
+/**
+ * The next step in these labs. One finishes what one has begun: a core step, then the core of a lab, then an optional
+ * step. After that come the other cores, and last the other optional steps.
+ */
+export function chooseNext(progress: readonly StepProgress[]): StepProgress | undefined {
+  const labs = inSuggestedOrder([...new Set(progress.map(({ lab }) => lab))])
+  const openAmong = (steps: readonly Step[]) => inOrderOf(steps, progress).filter(isOpen)
+  const core = openAmong(labs.flatMap(coreSteps))
+  const optional = openAmong(labs.flatMap(extensionsOf))
+  const begunLabs = new Set(progress.filter((each) => isTouched(each) && !each.step.whole).map(({ lab }) => lab))
+  return (
+    core.find(isTouched) ??
+    core.find(({ lab }) => begunLabs.has(lab)) ??
+    optional.find(isTouched) ??
+    core[0] ??
+    optional[0]
+  )
+}
+
+/** The first of these steps that is not finished. One that is begun comes before an untouched one. */
+export function firstOpen(steps: readonly Step[], progress: readonly StepProgress[]): StepProgress | undefined {
+  const open = inOrderOf(steps, progress).filter(isOpen)
+  return open.find(isTouched) ?? open[0]
+}
+
+/** The labs whose core is not finished, in the order that we suggest. */
+export function labsWithOpenCore(progress: readonly StepProgress[]): Lab[] {
+  const open = progress.filter((each) => isOpen(each) && isInCore(each.lab, each.step))
+  return inSuggestedOrder([...new Set(open.map(({ lab }) => lab))])
+}
 
 /**
  * The step to do after this one has passed. Undefined at the end of the core, and at the end of the lab. If a step on the
@@ -22,13 +82,15 @@ export async function findNextStep(
   after: Step,
   signal?: AbortSignal,
 ): Promise<Step | undefined> {
-  const ahead = stepsAhead(lab, after)
-  const open = firstOpenStep(root, lab, ahead)
-  const passes = knownVerdicts(root, lab)
-  const untested = ahead.slice(0, open && ahead.indexOf(open)).filter((step) => passes(step) === undefined)
-  if (untested.length === 0) return open
-  const passed = await passingSteps(root, lab, untested, signal)
-  return untested.find((step) => !passed.includes(step)) ?? open
+  const progress = readProgress(root, lab)
+  // After an optional step, one that the learner has left half done comes before the later ones.
+  const leftBehind = isInCore(lab, after) ? [] : inOrderOf(extensionsOf(lab), progress).filter(isTouched)
+  const ahead = [...new Set([...stepsAhead(lab, after), ...leftBehind.map(({ step }) => step)])]
+  const candidates = inOrderOf(ahead, progress).filter(({ step }) => step.id !== after.id)
+  const untested = candidates.filter(({ state }) => state === 'untested').map(({ step }) => step)
+  const passed = untested.length > 0 ? await passingSteps(root, lab, untested, signal) : []
+  const rest = candidates.filter(({ step }) => !passed.includes(step))
+  return firstOpen(ahead, rest)?.step
 }
 
 /** The core is finished first, also if the learner has skipped one of its steps. */
@@ -38,23 +100,23 @@ export function stepsAhead(lab: Lab, after: Step): Step[] {
   return steps.slice(steps.findIndex(({ id }) => id === after.id) + 1)
 }
 
-/**
- * A step is open if it has an unwritten part, or has failed with its present code. One that is begun comes first. This
- * runs no tests.
- */
-export function firstOpenStep(root: string, lab: Lab, steps: readonly Step[]): Step | undefined {
-  const parts = readLabParts(root, lab)
-  const partsOf = ({ id }: Step) => parts.filter(({ step }) => step === id)
-  const passes = knownVerdicts(root, lab)
-  const open = steps.filter((step) => partsOf(step).some(({ written }) => !written) || passes(step) === false)
-  return open.find((step) => !isNotBegun(partsOf(step))) ?? open[0]
+/** The other lab whose core comes next. Undefined if all other cores are finished. */
+export function findNextLab(root: string, after: Lab): Lab | undefined {
+  const others = readCatalog(root).filter(({ number }) => number !== after.number)
+  const cores = others.flatMap((lab) => inOrderOf(coreSteps(lab), readProgress(root, lab)))
+  return chooseNext(cores)?.lab
 }
 
-/** The next lab whose core is open. After the last lab come those that the learner has skipped. */
-export function findNextLab(root: string, after: Lab): Lab | undefined {
-  const labs = inSuggestedOrder(readCatalog(root))
-  const index = labs.findIndex(({ number }) => number === after.number)
-  return [...labs.slice(index + 1), ...labs.slice(0, index)].find((lab) => firstOpenStep(root, lab, coreSteps(lab)))
+function inOrderOf(steps: readonly Step[], progress: readonly StepProgress[]): StepProgress[] {
+  return steps.flatMap(({ id }) => progress.filter(({ step }) => step.id === id))
+}
+
+function isOpen({ state }: StepProgress): boolean {
+  return state !== 'finished'
+}
+
+function isTouched({ state }: StepProgress): boolean {
+  return state !== 'untouched'
 }
 
 async function passingSteps(root: string, lab: Lab, steps: readonly Step[], signal?: AbortSignal): Promise<Step[]> {

@@ -3,10 +3,11 @@ import { WAYS_IN } from '#loading/ways-in.mjs'
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
-import { nextStep, printOverview } from './overview.ts'
-import { isClusterRunning } from './running-cluster.ts'
+import { chooseNext, progressOf } from './next-step.ts'
+import { printOverview } from './overview.ts'
+import { isSmallClusterRunning } from './running-cluster.ts'
 
-vi.mock('./running-cluster.ts', () => ({ isClusterRunning: vi.fn(async () => false) }))
+vi.mock('./running-cluster.ts', () => ({ isSmallClusterRunning: vi.fn(async () => false) }))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
@@ -38,9 +39,15 @@ describe('the next command in the overview', () => {
       '4.1',
     ],
     ['a step that is begun, and not the one before it', [outcomesOf(3, 'not begun', 'begun', 'not begun')], '3.2'],
+    [
+      'an optional step that is begun, and not one that is untouched',
+      [outcomesOf(3, 'passed', 'not begun'), outcomesOf(4, 'passed', 'begun')],
+      '4.2',
+    ],
+    ['the rest of a core, and not an optional step of its lab', [outcomesOf(3, 'passed', 'not begun', 'begun')], '3.2'],
     ['nothing, when every step passes', [outcomesOf(1, 'passed', 'passed')], undefined],
   ])('%s', (_, labs, expected) => {
-    expect(nextStep(labs.flat())?.step.id).toBe(expected)
+    expect(chooseNext(labs.flat().map(progressOf))?.step.id).toBe(expected)
   })
 })
 
@@ -77,20 +84,24 @@ describe('the overview', () => {
     expect(text).toMatch(/Next +npm run lab 3\.3/)
   })
 
-  it('leads through the core, and lists the extensions after it', async () => {
+  it('counts the core steps first, leads through them, and has one line for the optional steps', async () => {
     const begun = await overviewWith('3.1', '3.2', '3.3')
-    expect(begun).toMatch(/Next +npm run lab 3\.7/)
-    expect(begun).not.toContain('○ 3.4 ')
-    expect(await overviewWith('3.1', '3.2', '3.3', '3.7')).toMatch(/○ 3\.4 .* about .*hour/)
+    expect(begun).toMatch(/^\s*3 of 22 core steps\n.*Next +npm run lab 3\.7/s)
+    const finished = await overviewWith('3.1', '3.2', '3.3', '3.7', '3.5')
+    expect(finished).toMatch(/✔ 3\.5 .*\n +Optional: 3\.4, 3\.6, 3\.8 to 3\.12\n/)
+    expect(finished).toMatch(/Next +npm run lab 4\.3/)
   })
 
-  it.each([
-    ['full', 'Every core is finished.', ({ whole }: Step) => !whole],
-    ['small', 'Every step passes.', ({ whole }: Step) => whole],
-  ])('offers the %s cluster at the end only if it does not run', async (kind, praise, isOnPath) => {
-    const passed = readCatalog().flatMap(({ steps }) => steps.filter(isOnPath).map(({ id }) => id))
-    expect(await overviewWith(...passed)).toContain(`${praise} npm start -- `)
-    vi.mocked(isClusterRunning).mockImplementationOnce(async (_, asked) => asked === kind)
-    expect(await overviewWith(...passed)).toContain(`${praise}\n`)
+  it('says first that all cores are finished, and leads to the finale', async () => {
+    const text = await overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
+    expect(text).toMatch(/^\s*You have finished all six cores\. That is 22 of 22 core steps\./)
+    expect(text).toMatch(/Next +npm run finale -- --labs .*\n +Or +npm run lab 3\.4 .*\(optional\)/)
+  })
+
+  it('offers the small cluster at the end only if it does not run', async () => {
+    const passed = readCatalog().flatMap(({ steps }) => steps.filter(({ whole }) => whole).map(({ id }) => id))
+    expect(await overviewWith(...passed)).toContain('Every step passes. npm start -- ')
+    vi.mocked(isSmallClusterRunning).mockResolvedValueOnce(true)
+    expect(await overviewWith(...passed)).toContain('Every step passes.\n')
   })
 })

@@ -1,14 +1,22 @@
 /**
  * `npm run lab`: all labs with their progress, which always comes from the tests. Only a lab that is begun lists its
- * steps, and its extensions wait until its core is finished.
+ * core. Its optional steps share one line until they are begun.
  *
  * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail
  * then, so running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
 import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
-import { type FirstTask, type Lab, type Step, shortPath } from '../../catalog.ts'
-import { coreSteps, inLearningOrder, inSuggestedOrder, timeOf } from '../../core.ts'
+import { type FirstTask, type Lab, namesOf, type Step, shortPath } from '../../catalog.ts'
+import {
+  allCoresDone,
+  coreSteps,
+  FINALE_OF_LABS,
+  inLearningOrder,
+  inSuggestedOrder,
+  isInCore,
+  timeOf,
+} from '../../core.ts'
 import { prepareNotes } from '../../passes/note-file.ts'
 import { padEnd, pageWidth, spread } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
@@ -16,17 +24,20 @@ import { createProgressLine } from '../../terminal/progress-line.ts'
 import { lacksFile, type StepOutcome } from '../outcomes/outcome.ts'
 import { runFirstTaskTrial } from '../parts/part-trials.ts'
 import { findNotBegun } from '../parts/parts.ts'
-import { earned, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
+import { earned, isSettled, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
+import { FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
 import { judgeSteps } from './judge-steps.ts'
+import { prepareVerdicts } from './known-verdicts.ts'
+import { chooseNext, firstOpen, labsWithOpenCore, progressOf } from './next-step.ts'
 import { createResultCache } from './result-cache.ts'
-import { isClusterRunning } from './running-cluster.ts'
+import { isSmallClusterRunning } from './running-cluster.ts'
 import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. @param runsAllTests also the slow tests of steps whose quick ones fail */
 export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests = false): Promise<StepOutcome[]> {
-  const notes = labs.map((lab) => ({ lab, notePasses: prepareNotes(root, lab) }))
+  const records = labs.map((lab) => ({ lab, keepers: [prepareNotes(root, lab), prepareVerdicts(root, lab)] }))
   const cache = createResultCache(root)
   const known = new Map<Lab, StepOutcome[]>()
   const open: LabSteps[] = []
@@ -58,7 +69,7 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
     line.clear()
     for (const { lab } of open) cache.write(lab, inOrder(lab, known.get(lab) ?? []))
   }
-  for (const { lab, notePasses } of notes) notePasses(known.get(lab)!)
+  for (const { lab, keepers } of records) for (const keep of keepers) keep(known.get(lab)!)
   return labs.flatMap((lab) => inOrder(lab, known.get(lab) ?? []))
 }
 
@@ -82,11 +93,6 @@ interface Group {
 
 /** The room for a heading, in front of its command. */
 const HEADING_WIDTH = 32
-
-const ENDINGS = {
-  full: { praise: 'Every core is finished.', start: 'npm start -- --mine all' },
-  small: { praise: 'Every step passes.', start: 'npm start -- --small --mine all' },
-}
 
 /** @param hasLessons an edition may lack them */
 export async function printOverview(
@@ -115,12 +121,13 @@ export async function printOverview(
   const isOnlyOnShortPath = whole.some(isBegun) && !course.some(isBegun)
   print(
     [
+      ...(course.some(isBegun) ? [`  ${describeCores(labs, course, paint)}`, ''] : []),
       ...begun.flatMap((group) => section(group, paint, places)),
       ...others.map((group) => groupLine(group, paint)),
       ...(others.length > 0 ? [''] : []),
       ...(isNewcomer ? newcomerLines(paint) : []),
       ...(isOnlyOnShortPath ? await nextOnShortPath(root, whole, places, paint) : []),
-      ...(isNewcomer || isOnlyOnShortPath ? [] : await nextLines(root, course, 'full', paint)),
+      ...(isNewcomer || isOnlyOnShortPath ? [] : nextInLabs(course, paint)),
       commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
     ],
     paint,
@@ -181,15 +188,18 @@ function section({ heading, outcomes, core }: Group, paint: Paint, places: Lesso
     return outcomeLine(outcome, isUntouched ? timeOf([outcome.step]) : right, paint, width)
   }
   const first = outcomes.filter(({ step }) => core?.includes(step) ?? true)
-  const extensions = outcomes.filter((outcome) => !first.includes(outcome))
-  const isFinished = first.every(({ status }) => status === 'passed')
-  const listed = extensions.filter(({ status }) => isFinished || status !== 'not begun')
-  const between = isFinished ? 'The core is finished. Extensions:' : `${extensions.length} extensions follow the core.`
+  const optional = outcomes.filter((outcome) => !first.includes(outcome))
+  const untouched = optional.filter(({ status }) => status === 'not begun')
+  const names =
+    untouched[0] &&
+    namesOf(
+      untouched[0].lab,
+      untouched.map(({ step }) => step),
+    )
   return [
     withPoints(heading, outcomes, paint),
-    ...first.map(lineOf),
-    ...(extensions.length > 0 ? [`    ${paint.quiet(between)}`] : []),
-    ...listed.map(lineOf),
+    ...[...first, ...optional.filter((outcome) => !untouched.includes(outcome))].map(lineOf),
+    ...(names ? [`    ${paint.quiet(`Optional: ${names}`)}`] : []),
     '',
   ]
 }
@@ -206,8 +216,12 @@ async function nextOnShortPath(
   paint: Paint,
 ): Promise<string[]> {
   const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
-  if (!inLesson) return nextLines(root, outcomes, 'small', paint)
-  return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
+  if (inLesson) return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
+  const steps = outcomes.map(({ step }) => step).filter(({ star }) => !star)
+  const next = firstOpen(steps, outcomes.map(progressOf))?.step
+  if (next) return stepLines(next, next.title, paint)
+  const start = ` ${paint.link('npm start -- --small --mine all')} starts your cluster.`
+  return [`  ${paint.good('Every step passes.')}${(await isSmallClusterRunning(root)) ? '' : start}`]
 }
 
 function newcomerLines(paint: Paint): string[] {
@@ -215,38 +229,36 @@ function newcomerLines(paint: Paint): string[] {
 }
 
 function commandLine(label: string, command: string, text: string, paint: Paint): string {
-  return `  ${label.padEnd(6)} ${padEnd(paint.link(command), 20)} ${text}`
+  return `  ${label.padEnd(6)} ${padEnd(paint.link(command), FINALE_OF_LABS.length)} ${text}`
 }
 
-async function nextLines(
-  root: string,
-  outcomes: readonly StepOutcome[],
-  path: keyof typeof ENDINGS,
-  paint: Paint,
-): Promise<string[]> {
-  const next = nextStep(outcomes)
-  if (!next) {
-    const { praise, start } = ENDINGS[path]
-    const offer = (await isClusterRunning(root, path)) ? '' : ` ${paint.link(start)} starts your cluster.`
-    return [`  ${paint.good(praise)}${offer}`]
+function describeCores(labs: readonly Lab[], outcomes: readonly StepOutcome[], paint: Paint): string {
+  const core = outcomes.filter(({ lab, step }) => isInCore(lab, step))
+  const finished = core.filter(isSettled)
+  const count = `${finished.length} of ${core.length} core steps`
+  return finished.length === core.length ? `${paint.good(allCoresDone(labs))} That is ${count}.` : paint.strong(count)
+}
+
+function nextInLabs(outcomes: readonly StepOutcome[], paint: Paint): string[] {
+  const progress = outcomes.map(progressOf)
+  const next = chooseNext(progress)
+  const [openLab] = labsWithOpenCore(progress)
+  if (next && next.state !== 'untouched' && !isInCore(next.lab, next.step)) {
+    const other = openLab
+      ? commandLine('Or', `npm run lab ${openLab.number}`, `the next core: ${openLab.title}`, paint)
+      : commandLine('Or', FINALE_OF_LABS, FINALE_TEXT, paint)
+    return [...stepLines(next.step, titleInOffer(next.lab, next.step), paint), other]
   }
-  return [
-    commandLine('Next', `npm run lab ${next.step.id}`, next.step.title, paint),
-    commandLine('', `npm run guide ${next.step.id}`, 'to read about it', paint),
-  ]
+  if (next && openLab) return stepLines(next.step, next.step.title, paint)
+  const optional = next
+    ? [commandLine('Or', `npm run lab ${next.step.id}`, titleInOffer(next.lab, next.step), paint)]
+    : []
+  return [commandLine('Next', FINALE_OF_LABS, FINALE_TEXT, paint), ...optional]
 }
 
-/**
- * The first open step that is begun, or else the first of a lab that is begun, or else of the first lab. Only cores and small
- * components count.
- */
-export function nextStep(outcomes: readonly StepOutcome[]): StepOutcome | undefined {
-  const labs = inSuggestedOrder([...new Set(outcomes.map(({ lab }) => lab))])
-  const onTheWay = [
-    ...labs.flatMap(coreSteps).flatMap((step) => outcomes.filter((outcome) => outcome.step === step)),
-    ...outcomes.filter(({ step }) => step.whole && !step.star),
+function stepLines({ id }: Step, title: string, paint: Paint): string[] {
+  return [
+    commandLine('Next', `npm run lab ${id}`, title, paint),
+    commandLine('', `npm run guide ${id}`, 'to read about it', paint),
   ]
-  const open = onTheWay.filter(({ status }) => status !== 'passed')
-  const begun = new Set(outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab))
-  return open.find(({ status }) => status !== 'not begun') ?? open.find(({ lab }) => begun.has(lab)) ?? open[0]
 }

@@ -65,7 +65,7 @@ export function hashKit(root: string): string {
   return hashTrees(root, ['kit', 'checker', 'solutions', ...labs], ['package-lock.json', 'package.json', ...catalog])
 }
 
-function hashTrees(root: string, folders: readonly string[], files: readonly string[]): string {
+export function hashTrees(root: string, folders: readonly string[], files: readonly string[]): string {
   const hash = createHash('sha256')
   const add = (path: string) =>
     hash

@@ -1,7 +1,7 @@
 /** Advice must not offer a cluster that is running already, so it asks here first. */
 import { type ClusterDirectory, clusterDirectories, nameFlag } from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
-import { startCommand } from '#cluster/small/small-cluster.ts'
+import { startCommand } from '#cluster/processes/start-command.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import type { Lab } from '../../catalog.ts'
 import type { RunningCluster } from '../reports/what-next.ts'
@@ -13,10 +13,9 @@ export async function findRunningCluster(root: string, lab: Lab): Promise<Runnin
   return running.find(({ watchedLabs }) => watchedLabs.includes(lab.number)) ?? running[0]
 }
 
-/** Whether a cluster runs that has the small components, or one that has the full ones. */
-export async function isClusterRunning(root: string, kind: 'small' | 'full'): Promise<boolean> {
+export async function isSmallClusterRunning(root: string): Promise<boolean> {
   const states = await Promise.all(clusterDirectories(root).map((each) => runningState(each).catch(() => undefined)))
-  return states.some((state) => state && kind === (state.small ? 'small' : 'full'))
+  return states.some((state) => state?.small)
 }
 
 /** Undefined if it does not run, belongs to another user, or has small components, which do not run a lab's steps. */
@@ -27,6 +26,6 @@ export async function runningCluster(root: string, directory: ClusterDirectory):
   return {
     watchedLabs: state.watch ? labs : [],
     stop: state.watch ? 'Ctrl-C' : `npm run cluster -- down${nameFlag(directory.name)}`,
-    startWith: (more) => startCommand(directory, { mine: [...new Set([...labs, ...more])].sort().join(), watch: true }),
+    startWith: (more) => startCommand(directory, [...new Set([...labs, ...more])].sort()),
   }
 }

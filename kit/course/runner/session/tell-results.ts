@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { TO_LESSONS } from '#loading/ways-in.mjs'
-import { type Lab, namesOf, type Step } from '../../catalog.ts'
+import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
 import { coreSteps, isInCore } from '../../core.ts'
 import { firstTaskIn } from '../../first-task.ts'
 import { indent, spread, wrap } from '../../terminal/layout.ts'
@@ -44,7 +44,7 @@ import type { DiagnosticSearch } from './diagnostic-rows.ts'
 import { hasExperiment } from './experiment.ts'
 import { importWarningLines } from './import-warnings.ts'
 import { findNextLab, findNextStep } from './next-step.ts'
-import { isClusterRunning } from './running-cluster.ts'
+import { isSmallClusterRunning } from './running-cluster.ts'
 import type { Session } from './session.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -169,7 +169,7 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
   const onward = { nextStep, cluster, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
   let end: string[]
   if (isWholeLab) end = endOfLab(lab, outcomes, cluster, paint)
-  else if (shown.step.whole) end = endOfSmallComponent(lab, shown.step, await isClusterRunning(root, 'small'), paint)
+  else if (shown.step.whole) end = endOfSmallComponent(lab, shown.step, await isSmallClusterRunning(root), paint)
   else end = endOfStep(lab, shown.step, onward, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
@@ -189,7 +189,8 @@ function playDemo(step: Step, { root, lab, paint, width, signal, showProgress }:
 function coreEnding(last: Step | undefined, session: Session, cluster: RunningCluster | undefined): string[] {
   const { root, lab, paint, width } = session
   const experiment = last && hasExperiment(root, lab, last) ? last : undefined
-  return [...indent(endOfCore(lab, { nextLab: findNextLab(root, lab), cluster, experiment }, paint, width - 4), 2), '']
+  const afterCore = { nextLab: findNextLab(root, lab), labs: readCatalog(root), cluster, experiment }
+  return [...indent(endOfCore(lab, afterCore, paint, width - 4), 2), '']
 }
 
 function standInLines(step: Step, { root, lab, paint, width }: Session): string[] {

@@ -14,7 +14,7 @@ import { nextHint, openedHints } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
 import { runLabOnce } from './lab-session.ts'
-import { firstOpenStep, stepsAhead } from './next-step.ts'
+import { firstOpen, readProgress, stepsAhead } from './next-step.ts'
 
 /**
  * Looking at the files' times finds every change, on every system, however an editor writes: notifications of the file
@@ -113,7 +113,7 @@ export async function watchLab(
     } else process.stdout.write('  A demo plays your code, so begin a step first.\n')
   }
   const hint = () => {
-    const step = firstOpen(lab, outcomes) ?? steps[0]!
+    const step = firstFailing(lab, outcomes) ?? steps[0]!
     const opened = areHintsOnScreen ? [] : openedHints(root, lab, step)
     const lines = opened.length > 0 ? opened : nextHint(root, lab, step, { watching: true })
     areHintsOnScreen = true
@@ -175,17 +175,17 @@ function changedFiles(before: ReadonlyMap<string, number>, now: ReadonlyMap<stri
 
 /** In a whole lab, this is the first step that does not pass. After a core, the extensions follow. */
 function nextStep(root: string, lab: Lab, outcomes: readonly StepOutcome[], steps: readonly Step[]): Step {
-  const open = firstOpen(lab, outcomes)
+  const open = firstFailing(lab, outcomes)
   const last = steps.at(-1)!
   if (open && steps.length > 1) return open
   const order = inLearningOrder(lab)
   const later = order.slice(order.indexOf(last) + 1)
   // The learner may leave a step that does not pass, and must not be led back to another one that they have left.
-  return firstOpenStep(root, lab, open ? later : [...stepsAhead(lab, last), ...later]) ?? last
+  return firstOpen(open ? later : [...stepsAhead(lab, last), ...later], readProgress(root, lab))?.step ?? last
 }
 
 /** A step that is begun comes first, as in the report. */
-function firstOpen(lab: Lab, outcomes: readonly StepOutcome[]): Step | undefined {
+function firstFailing(lab: Lab, outcomes: readonly StepOutcome[]): Step | undefined {
   const open = inLearningOrder(lab).flatMap((step) =>
     outcomes.filter((each) => each.step === step && each.status !== 'passed'),
   )

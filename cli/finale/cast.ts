@@ -1,0 +1,20 @@
+/** What differs between the finale of the lessons and that of the labs. `cli/finale.ts` has all that they share. */
+import type { BootOptions } from '#cluster/boot/boot-options.ts'
+import type { UpFlags } from '../cluster-options.ts'
+import type { Finale } from './experiments.ts'
+import type { ShopManifest } from './shop-manifest.ts'
+
+export interface Cast {
+  /** Which components are the learner's. */
+  readonly introduction: string
+  readonly flags: UpFlags & Pick<BootOptions, 'onStarted' | 'repeatsCalls'>
+  readonly manifest: ShopManifest
+  beforeAct?(): void
+  /**
+   * Tells what the learner's code has done, also after the shop has opened.
+   * @param nextAct aborts if the learner does not wait for that
+   */
+  afterAct?(finale: Finale, nextAct: AbortSignal): Promise<void>
+  /** Is called when the cluster has stopped. */
+  sayFarewell(): Promise<void>
+}

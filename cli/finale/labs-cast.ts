@@ -1,0 +1,109 @@
+/** The finale of the labs: the big cluster with the learner's code. After each act, it names the functions that have run. */
+import type { StartedComponents } from '#cluster/boot/boot-options.ts'
+import { type ClusterDirectory, clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { FINALE_OF_LABS } from '#course/core.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import { counted } from '#kit/counted.ts'
+import { readOwnTexts } from '#loading/own-texts.ts'
+import { SHOP } from '../../kit/examples/shop/releases.ts'
+import { journey } from '../cluster/pods.ts'
+import { readUpFlags } from '../cluster-options.ts'
+import { createLogReader } from '../own-code/log-reader.ts'
+import { showOwnCode } from '../own-code/show-own-code.ts'
+import { CallRecord } from './call-record.ts'
+import type { Cast } from './cast.ts'
+import { judgeOwnLabs, type OwnLab } from './own-labs.ts'
+import { type ShopManifest, withShortTolerations } from './shop-manifest.ts'
+import { waitUntilSettled } from './wait-for-shop.ts'
+
+const READ_EVERY_MS = 250
+const NAMED_PER_PROGRAM = 3
+
+export async function castOfLabs(root: string, name: string, manifest: ShopManifest): Promise<Cast> {
+  const labs = await judgeOwnLabs(root)
+  const own = labs.filter(({ state }) => state === 'passes')
+  const components = labs.map(whoseLab).join('\n')
+  if (own.length === 0) {
+    const advice = `One function is enough. "npm run lab" names your next one. Then try again: ${FINALE_OF_LABS}`
+    throw new UsageError(`The finale has no code of yours to run.\n${components}\n${advice}`)
+  }
+  const functions = own.reduce((sum, lab) => sum + lab.functions, 0)
+  const mine = own.map(({ lab }) => lab.number).join()
+  const flags = readUpFlags(['--name', name, '--mine', mine, '--trace'])
+  const showErrors = (await showOwnCode(flags)).onStarted
+  const record = new CallRecord()
+  /** The pod whose journey the learner keeps. */
+  let firstPod: string | undefined
+  return {
+    introduction: `${components}\n\nYou have written ${counted(functions, 'function')} for this cluster. We supply the rest.`,
+    flags: {
+      ...flags,
+      ownFiles: [...readOwnTexts(mine).keys()],
+      repeatsCalls: true,
+      onStarted(started) {
+        showErrors?.(started)
+        followCalls(clusterDirectory(name), started, record)
+      },
+    },
+    manifest: withShortTolerations(manifest),
+    beforeAct: () => record.beginAct(),
+    async afterAct(finale, nextAct) {
+      firstPod ??= (await finale.client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items[0]?.metadata
+        .name
+      console.log(paint.quiet('When the cluster has settled, you will see what your code has done …'))
+      await waitUntilSettled(finale, nextAct)
+      console.log(describeCalls(record.calledInAct()))
+    },
+    async sayFarewell() {
+      console.log(`\n${paint.good(`${record.count} of your ${counted(functions, 'function')} ran in this cluster.`)}`)
+      if (firstPod) await leaveJourney(name, firstPod)
+      console.log(
+        `\nThe book's last chapter shows how the components work together: ${paint.link('npm run guide epilogue')}`,
+      )
+      console.log(`Each lab has optional steps, which go deeper: ${paint.link('npm run lab')}`)
+    },
+  }
+}
+
+function whoseLab({ lab, functions, state }: OwnLab): string {
+  const whose = {
+    passes: paint.good(`yours, with ${counted(functions, 'function')}`),
+    fails: `ours stands in: yours fails a test of "npm run lab ${lab.number}"`,
+    'not begun': 'ours stands in: you have not begun it',
+  }
+  return `    ${`Lab ${lab.number}, ${lab.title}`.padEnd(22)} ${whose[state]}`
+}
+
+function followCalls(directory: ClusterDirectory, started: StartedComponents, record: CallRecord): void {
+  const readers = started.components.flatMap(({ name, program }) => {
+    const code = started.supervisor.state().components[name]?.code
+    return code ? { program, read: createLogReader(directory.logFile(name), name, code) } : []
+  })
+  const timer = setInterval(() => {
+    for (const { program, read } of readers) {
+      for (const { kind, text } of read()) if (kind === 'called') record.add({ program, name: text }, performance.now())
+    }
+  }, READ_EVERY_MS)
+  started.stopping.addEventListener('abort', () => clearInterval(timer))
+}
+
+function describeCalls(byProgram: ReadonlyMap<string, readonly string[]>): string {
+  if (byProgram.size === 0) return '\nThis needed none of your functions.\n'
+  const lines = [...byProgram].map(([program, symbols]) => {
+    const more = symbols.length - NAMED_PER_PROGRAM
+    const names = symbols.slice(0, NAMED_PER_PROGRAM).map((symbol) => paint.strong(symbol))
+    return `    ${program.padEnd(24)}${names.join(', ')}${more > 0 ? paint.quiet(` and ${more} more`) : ''}`
+  })
+  return ['', 'Your functions that have just run:', ...lines, ''].join('\n')
+}
+
+async function leaveJourney(name: string, pod: string): Promise<void> {
+  console.log("The journey of the shop's first pod leads through all components, and marks those with your code.")
+  await journey(pod, { name, namespace: SHOP.namespace }).catch((error: unknown) =>
+    console.log(`Its page could not be written: ${describeError(error)}`),
+  )
+}

@@ -1,0 +1,14 @@
+/** The flags of this start as they were typed, for the command that repeats it. */
+import { isUnderSudo } from '#cluster/processes/rights.ts'
+import type { TypedStart } from '#cluster/processes/start-command.ts'
+import { shellWord } from '../user-shell.mjs'
+
+export function typedStart(args: readonly string[]): TypedStart {
+  const flags: string[] = []
+  for (const arg of args) {
+    const [, flag, value] = /^(--[^=]+)(?:=(.*))?$/s.exec(arg) ?? []
+    if (!flag) flags.push(`${flags.pop()} ${shellWord(arg)}`)
+    else flags.push(value === undefined ? flag : `${flag} ${shellWord(value)}`)
+  }
+  return { flags, hasSudo: isUnderSudo() }
+}
