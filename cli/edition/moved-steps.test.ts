@@ -1,11 +1,16 @@
 /** A teacher's edition from before the steps had pages of their own gets today's version. */
+
+import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { hasRelease } from '#authoring/gate/released-labs.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { readLabPages } from '#course/guides/guide-files.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
+import { withoutSolutions } from './guide-files.ts'
 import { adviceAboutSteps } from './moved-steps.ts'
 import { writeEdition } from './write-edition.ts'
 
@@ -68,6 +73,14 @@ it('keeps an edited section, and says to which page it must move', () => {
   takeNewVersion()
   expect(readFileSync(join(classroom, README), 'utf8')).toBe(edited)
   expect(advice().filter((line) => line.startsWith(' '))).toEqual([`  3.2 Cache: ${CACHE}`])
+})
+
+it('does not blame the teacher for what we have changed since version 1.3', ({ skip }) => {
+  skip(!hasRelease(repositoryRoot, '202c6e95'), 'needs the history of the repository')
+  const released = execFileSync('git', ['show', `202c6e95:${README}`], { cwd: repositoryRoot, encoding: 'utf8' })
+  writeFiles(folder, [['old.md', withoutSolutions(released).replace(/^## 3\.6 .*/m, '$&\n\nAsk your tutor.')]])
+  const lines = adviceAboutSteps(repositoryRoot, readCatalog()[2]!, relative(repositoryRoot, join(folder, 'old.md')))
+  expect(lines.filter((line) => line.startsWith(' '))).toEqual([expect.stringMatching(/^ {2}3\.6 /)])
 })
 
 it("shows a teacher's own step from its section of the README", () => {

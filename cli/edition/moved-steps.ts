@@ -2,14 +2,18 @@
  * Up to version 1.3, a lab's README had all its steps. Now each of our steps has a page of its own, and the kit shows
  * only that page. A teacher's README may still have the old sections, with changes that must not get lost.
  */
-import { existsSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { headingOf, type Lab } from '#course/catalog.ts'
+import { headingOf, type Lab, type Step } from '#course/catalog.ts'
 import { experimentOf, frontPageOf, questionsOf, readPage, splitFrontPage } from '#course/guides/guide-files.ts'
 import { withoutPathLinks } from '#course/guides/path-links.ts'
+import { parseYaml } from '#kit/yaml.ts'
 import { withoutSolutions } from './guide-files.ts'
 
 const PAGE_OF_GUIDE = /^(labs\/0?(\d+)-[^/]+)\/guide\/0?(\d*)/
+/** It has `hashOfSection` for each section in the READMEs of the releases up to 1.3. */
+const RELEASED_SECTIONS = join(import.meta.dirname, 'released-sections.txt')
 
 /**
  * The new pages whose text the teacher has deleted from the README, alone or with the whole file.
@@ -25,14 +29,14 @@ export function pagesOfDeletedText(folder: string, handedOut: readonly string[],
     const readme = read(`${lab}/README.md`)
     if (readme === undefined) return [`${lab}/guide`]
     const id = `${number}.${step}`
-    const wasStep = read(`${lab}/lab.yaml`)?.includes(`id: "${id}"`)
+    const wasStep = stepIdsIn(read(`${lab}/lab.yaml`)).includes(id)
     return wasStep && !splitFrontPage(readme).steps.has(id) ? [path] : []
   })
   return [...new Set(deleted)]
 }
 
 /**
- * Says where the old sections of a README belong. It is empty if the README has none.
+ * Says where the teacher's changes to the old sections of a README belong. It is empty if the README has no such section.
  *
  * @param readme its path from the root
  */
@@ -41,26 +45,41 @@ export function adviceAboutSteps(root: string, lab: Lab, readme = frontPageOf(la
   const { steps: sections, rest } = splitFrontPage(readPage(root, readme))
   const old = lab.steps.filter(({ id, guide }) => guide && sections.has(id))
   if (old.length === 0) return []
-  const differs = (text: string, page: string) =>
-    existsSync(join(root, page)) && wordsOf(text) !== wordsOf(readPage(root, page))
-  const oldSections = old.map(({ id }) => sections.get(id)).join('')
-  const experiment = /^### Experiment: (?:(?!^### Experiment: )[\s\S])*?(?=^<!-- end of core)/m.exec(oldSections)?.[0]
-  const parts = [
-    ...old.map((step) => ({ name: headingOf(step), text: sections.get(step.id)!, page: step.guide! })),
-    { name: 'the closing experiment', text: experiment ?? '', page: experimentOf(lab) },
-    { name: 'the review questions', text: rest, page: questionsOf(lab) },
-  ]
-  const changed = parts.filter(({ text, page }) => text !== '' && differs(text, page))
+  const released = new Set(readFileSync(RELEASED_SECTIONS, 'utf8').split(/\s+/))
+  const isChanged = (text: string, page: string) =>
+    text !== '' &&
+    existsSync(join(root, page)) &&
+    !released.has(hashOfSection(text)) &&
+    hashOfSection(text) !== hashOfSection(readPage(root, page))
+  const changed = old.filter(({ id, guide }) => isChanged(sections.get(id)!, guide!))
+  const places = changed.map((step) => `  ${headingOf(step)}: ${pagesOf(lab, step, sections.get(step.id)!)}`)
+  if (isChanged(rest, questionsOf(lab))) places.push(`  the review questions: ${questionsOf(lab)}`)
   return [
     `${readme} still has sections for our steps. Each step now has a page of its own, and`,
-    '"npm run guide" and the site show only that page. Your file is unchanged. Move your changes from these sections,',
-    'which differ from their pages, and then delete the sections of all our steps. Those of your own steps may stay.',
-    ...changed.map(({ name, page }) => `  ${name}: ${page}`),
+    '"npm run guide" and the site show only that page. Your file is unchanged. Delete the sections of all our steps.',
+    places.length === 0
+      ? 'You have changed none of them. Those of your own steps may stay.'
+      : 'Those of your own steps may stay. But first move your changes, and only those, from these sections to their pages:',
+    ...places,
   ]
 }
 
-/** The move has changed the levels of headings and the targets of links, and an edition has taken some links out. */
-function wordsOf(markdown: string): string {
+/** The same for a section in a clone and in an edition, which has taken the solution and some links out. */
+export function hashOfSection(markdown: string): string {
   const text = withoutPathLinks(withoutSolutions(markdown)).replace(/\]\((?!https?:)[^()]*\)|^#+ |[[\]]/gm, '')
-  return text.replace(/\s+/g, ' ').trim()
+  return createHash('sha256').update(text.replace(/\s+/g, ' ').trim()).digest('hex').slice(0, 8)
+}
+
+/** The section of a core's last step also had the lab's closing experiment. */
+function pagesOf(lab: Lab, { guide }: Step, section: string): string {
+  return /^### Experiment: /m.test(section) ? `${guide} or ${experimentOf(lab)}` : guide!
+}
+
+/** A file that is missing or damaged has none. */
+function stepIdsIn(labYaml = ''): unknown[] {
+  try {
+    return (parseYaml(labYaml) as Pick<Lab, 'steps'>).steps.map(({ id }) => id)
+  } catch {
+    return []
+  }
 }
