@@ -1,6 +1,7 @@
 /**
  * Finds the engine of the user behind `sudo`. Root does not see it, because it has other Docker contexts than the user.
- * The kit must not install an engine then: Debian's package conflicts with those of Docker Desktop.
+ * The kit must not install or start an engine then. Debian's package conflicts with those of Docker Desktop, and rootless
+ * Docker brings a `dockerd` that would run beside the user's.
  */
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'

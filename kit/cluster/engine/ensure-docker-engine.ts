@@ -69,12 +69,11 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
       ? 'Start it: sudo systemctl start docker.'
       : 'Install one (Debian, Ubuntu: sudo apt-get install docker.io), or start it: sudo systemctl start docker.'
   }
-  if (await hasProgram('dockerd')) return undefined
   const engineOfUser = await engineOfSudoUser()
   if (engineOfUser) {
-    return `Root does not see your own engine (${engineOfUser}), and a second one could damage it, so none is installed. Repeat your command without sudo, and without --runtime.`
+    return `Root does not see your own engine (${engineOfUser}), and a second one could damage it, so none is installed or started. Repeat your command without sudo, and without --runtime.`
   }
-  if (!(await hasProgram('apt-get'))) {
+  if (!(await hasProgram('dockerd')) && !(await hasProgram('apt-get'))) {
     return "Install Docker Engine with this system's package manager, start it, and try again."
   }
   return undefined

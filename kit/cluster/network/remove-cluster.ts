@@ -151,6 +151,7 @@ function unlessGone(error: { statusCode?: number }): undefined {
 
 /** A container may have joined the network in the meantime, and the next attempt finds it. Or the engine has miscounted. */
 function refusalIn(error: Error & { statusCode?: number; json?: { message?: string } }): string | undefined {
-  const isUsed = error.statusCode === 403 || error.message.includes('has active endpoints')
+  // Podman answers 500.
+  const isUsed = error.statusCode === 403 || /has active endpoints|network is being used/.test(error.message)
   return isUsed ? (error.json?.message ?? error.message).trim() : unlessGone(error)
 }
