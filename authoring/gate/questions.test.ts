@@ -1,6 +1,7 @@
 /** Each entry of the book's index quotes a few words of its answer. They must still stand where the entry says. */
 import { expect, it } from 'vitest'
-import { readCatalog } from '#course/catalog.ts'
+import { gitHubAnchorOf, readCatalog } from '#course/catalog.ts'
+import { readPage } from '#course/guides/guide-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { readBook } from '#pages/book/book.ts'
 import { addressOfQuote } from '#pages/book/quoted-links.ts'
@@ -18,6 +19,17 @@ it('finds the answer to each entry of labs/questions.md in the book', () => {
   const entries = appendices[0]!.markdown.match(/^- .*/gm)!
   expect(entries.length).toBeGreaterThan(100)
   expect(entries.filter((entry) => !addressOf(entry))).toEqual([])
+})
+
+it('names no heading in a closed fold, which a link on GitHub cannot reach', () => {
+  const isFolded = (entry: string) => {
+    const [, file, anchor] = /\]\((\S+)#(\S+) /.exec(entry)!
+    const sections = readPage(root, `labs/${file}`).split(/^(?=#+ )/m)
+    const at = sections.findIndex((section) => gitHubAnchorOf(/^#+ (.*)/.exec(section)?.[1] ?? '') === anchor)
+    const before = sections.slice(0, Math.max(at, 0)).join('')
+    return before.split('<details').length > before.split('</details>').length
+  }
+  expect(appendices[0]!.markdown.match(/^- .*/gm)!.filter(isFolded)).toEqual([])
 })
 
 /** The messages in the text of an entry's link that are missing on the page to which it leads. */

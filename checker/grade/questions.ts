@@ -19,9 +19,7 @@ import { isListed, round, weightOf } from './weights.ts'
 const MAX_REASON_LENGTH = 160
 const PASSED_AT_HOME = 'passed all its tests at home'
 const POSSIBLE_CAUSES =
-  'The checker may be the one that is wrong, because it runs code differently from "npm run lab". But a random or ' +
-  'newer test can also find a real mistake, the student may have edited the tests or given/, which does not count ' +
-  "here, and a note can be forged. Read the student's report and code"
+  "The cause may be our sandbox, a random or newer test, edited tests or given code, or a forged note. Read the student's report and code"
 const ASK_FOR_FILE = "If the file is the student's own, ask for it and grade again. Otherwise, decide the points"
 
 const NOTHING_BEGUN = 'Files were handed in, but none of these steps is begun in them'

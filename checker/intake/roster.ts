@@ -79,6 +79,8 @@ export function keyOf(text: string): string {
   const words = text
     .normalize('NFC')
     .toLowerCase()
+    // Word processors and phones replace an apostrophe by a typographic one.
+    .replace(/[’‘ʼ´`]/g, "'")
     .split(/[\s,_]+/)
   return words
     .filter((word) => word !== '')

@@ -40,7 +40,7 @@ export class Table {
     const [, named] = SEPARATOR_LINE.exec(text) ?? []
     this.#text = text.replace(SEPARATOR_LINE, '')
     this.separator = named ?? guessSeparator(this.#text)
-    const rows = rowsOf(this.#text, this.separator).filter(({ cells }) => cells.some((cell) => cell.trim() !== ''))
+    const rows = rowsOf(this.#text, this.separator).filter(hasContent)
     const header = headerOf(rows)
     this.#header = rows[header] ?? { cells: [], start: 0, end: 0 }
     this.#body = rows.slice(header + 1)
@@ -157,4 +157,9 @@ function withCell(raw: string, cells: readonly string[], column: number, value: 
   while (parts.length <= column) parts.push('')
   parts[column] = written
   return parts.join(separator) + lineEnd
+}
+
+/** A table that was pasted from a chat or a manual may have a fence of Markdown around it. */
+function hasContent({ cells }: Row): boolean {
+  return !/^(```+\w*)?$/.test(cells.join('').trim())
 }

@@ -1,4 +1,4 @@
-/** The class on one page: who has which steps, who needs a look, and where many are stuck. */
+/** The class on one page: who has which steps, who needs a look, and which steps are the hardest. */
 
 import { counted } from '#kit/counted.ts'
 import { describeTotal, type FinalGrade, finalSteps } from '../grade/final-grade.ts'
@@ -74,23 +74,27 @@ export function classPage(
       .join(' ')}</span>`,
   ])
   const progress = progressSection(rows)
+  const handedIn = `${counted(rows.length, 'student')} ${rows.length === 1 ? 'has' : 'have'} handed in`
+  // The points of a large class would hide the questions below them.
+  const toQuestions =
+    questions.length > 0 ? [`<a href="#questions">Please answer ${counted(questions.length, 'question')}</a>`] : []
   const parts = [
-    `<p>${[counted(rows.length, 'student'), ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
+    `<p>${[handedIn, ...toQuestions, ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
     answering.basis ? `<p>${answering.basis.map(escapeMarkup).join('<br>')}</p>` : '',
-    questions.length > 0 ? section('Questions to you', questions, '') + advice : '',
+    section('Points', students, 'No submission has been graded.'),
+    students.length > 0 ? `<p><small>${LEGEND}</small></p>` : '',
+    questions.length > 0 ? `<div id="questions">${section('Questions to you', questions, '')}${advice}</div>` : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
     copies.hasCommonCode ? copiesLink('Most of the class shares the same code') : '',
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
     copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
     progress,
-    stuck.length > 0 || progress === '' ? section('Where many are stuck', stuck, 'Nowhere.') : '',
+    stuck.length > 0 || progress === '' ? section('The hardest steps', stuck, 'Every step that was begun passes.') : '',
     lessonsSection(
       lessons,
       rows.map(({ grade }) => grade),
     ),
-    section('Points', students, 'No submission has been graded.'),
-    students.length > 0 ? `<p><small>${LEGEND}</small></p>` : '',
   ]
   return pageOf('The class', parts.join('\n'))
 }

@@ -31,7 +31,7 @@ export function gradesTable(rows: readonly ClassRow[]): string {
     name: plainLine(grade.name),
     status: grade.status,
     points: final.questions.length > 0 || final.isExcused || final.isMissing ? '' : String(final.points),
-    question: plainLine(final.questions.join('. ')),
+    question: final.questions.map(plainLine).join('. '),
     maximum: String(final.maxPoints),
     'days late': String(final.lateDays),
     ...Object.fromEntries(final.steps.map((step) => [titleOf(step), final.isMissing ? '' : String(step.points)])),

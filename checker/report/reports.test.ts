@@ -169,7 +169,7 @@ describe('reports', () => {
     }
   })
 
-  it('show who needs a look, and where many are stuck', () => {
+  it('show who needs a look, and the hardest steps', () => {
     const page = read('class.html')
     expect(page).toContain('rejected: ')
     expect(page).toContain('<td>3.2 Step 3.2</td><td>1 of 2 students who started it did not pass</td>')

@@ -92,7 +92,10 @@ export function writeReports(
   write('junit.xml', junitOf(all))
   // Last, so that a program that waits for it finds everything else.
   write('results.json', `${plainJson(jsonOf(all, isolation))}\n`)
-  return sentences
+  // The page itself has the questions.
+  const nameOf = createNamer([...grades, ...(options.unjudged ?? []), ...(roster ?? [])])
+  const inDoubt = rows.filter(({ final }) => final.questions.length > 0).map(({ grade }) => nameOf(grade))
+  return [...sentence('In doubt until you answer the questions in class.html', inDoubt), ...sentences]
 }
 
 /** @param earlier the grades in the folder that are not from this run */
@@ -118,10 +121,6 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     ...owned.filter((key) => !leftOut.includes(key) && !students.some(({ decidedAs }) => decidedAs === key)),
   ]
   return [
-    ...sentence(
-      'In doubt until you answer the questions in class.html',
-      namesOf(({ final }) => final.questions.length > 0),
-    ),
     ...sentence('With 0 points, although files were handed in', namesOf(isZero)),
     ...sentence('In your decisions, but without a submission', unused),
     ...sentence('Graded before, but held back now, because their upload is missing', missing.map(nameOf)),
@@ -170,5 +169,5 @@ function aboutGradebook(filled: FilledGradebook): string[] {
 }
 
 function sentence(beginning: string, names: readonly string[]): string[] {
-  return names.length > 0 ? [`${beginning}: ${names.map(plainLine).join('; ')}`] : []
+  return names.length > 0 ? [`${beginning}: ${names.map((name) => plainLine(name)).join('; ')}`] : []
 }

@@ -61,7 +61,7 @@ export function describeBasis(values: Flags, steps: readonly string[], { due, ti
   const { submissions, hidden } = values
   const file = decisionsFile(values)
   const extras = `${values['star-bonus'] ? ', with ★ as a bonus' : ''}${hidden ? `, with the hidden tests in ${hidden}` : ''}`
-  const deadline = due ? `${due}${time_zone ? ` in ${time_zone}` : ''}` : 'none of yours'
+  const deadline = due ? `${due}${time_zone ? ` in ${time_zone}` : ''}` : 'you have set none'
   const freeDays = late?.free_days ? `, after ${counted(late.free_days, 'free day')} in this assignment` : ''
   return [
     `Submissions: ${submissions.length > MAX_LISTED_PATHS ? pathWords(submissions).join(' ') : submissions.join(', ')}`,

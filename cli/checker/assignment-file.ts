@@ -103,6 +103,9 @@ function isAssignmentFile(path: string, isAlone: boolean): boolean {
 function readSubject(file: string): Subject {
   try {
     const { steps, ...others } = readDecisions(file)
+    if (steps?.length === 0) {
+      console.error(`${file}: "steps" is empty, so it chooses none. Unless you name steps, all labs are graded.`)
+    }
     return steps?.length ? { ...others, steps } : others
   } catch (error) {
     throw new UsageError((error as Error).message)

@@ -26,11 +26,18 @@ it("gets the README's table and question, also without a sandbox", { timeout: 60
   expect(flag).toBe('--trust')
   expect(readFileSync(join(place, file), 'utf8')).not.toContain('trust')
 
+  const roster = readFileSync(inSample('roster.csv'), 'utf8')
+  writeFileSync(inSample('roster.csv'), `\`\`\`csv\n${roster.replace("O'Neil", 'O’Neil')}\`\`\`\n`)
   const { stdout, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
 
-  expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O'Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
+  expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O’Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
   expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('resources may be used up to the last millicore')
+  expect(stdout).toMatch(/nothing was handed in: Hugo Sand$/m)
   expect(exitCode).toBe(0)
+  expect(readFileSync(inSample('results/grades.csv'), 'utf8')).toMatch(/at home.*Read the student's report and code/)
+  const page = readFileSync(inSample('results/class.html'), 'utf8')
+  expect(page).toMatch(/4 students have handed in.*<h2>Points.*<h2>Questions to you/s)
+  expect(page).not.toContain('class.html')
 })
 
 it('overwrites nothing, and asks for trust only in code that it has just written', () => {
@@ -44,4 +51,9 @@ it('overwrites nothing, and asks for trust only in code that it has just written
 it("leaves a teacher's own folder of that name alone", () => {
   mkdirSync(inSample('mine'), { recursive: true })
   expect(() => writeSampleClass(repositoryRoot, place, true)).toThrow('has other files in it')
+})
+
+it('uses an empty folder of that name', () => {
+  mkdirSync(inSample(''), { recursive: true })
+  expect(writeSampleClass(repositoryRoot, place, true)).toContain('now has a class of 5 students')
 })

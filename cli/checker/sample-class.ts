@@ -11,6 +11,7 @@ import { generateStub } from '#course/stubs/generate-stub.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
+import { listFolder } from '#kit/system/junk-files.ts'
 
 export const SAMPLE_FOLDER = 'private/sample'
 const ASSIGNMENT_FILE = 'week-1.yaml'
@@ -59,14 +60,14 @@ steps: 3.1-3.3
 `
 
 /**
- * Writes the class, unless its folder exists. Returns what to tell the teacher.
+ * Writes the class, unless its folder has something in it. Returns what to tell the teacher.
  *
  * @param place the folder that gets `private`
  */
 export function writeSampleClass(root: string, place: string, hasSandbox: boolean): string {
   const folder = join(place, SAMPLE_FOLDER)
   const assignment = `${SAMPLE_FOLDER}/${ASSIGNMENT_FILE}`
-  const isNew = !existsSync(folder)
+  const isNew = !existsSync(folder) || listFolder(folder).length === 0
   if (isNew) writeFiles(folder, sampleFiles(root))
   else if (!existsSync(join(place, assignment))) {
     throw new UsageError(`${SAMPLE_FOLDER} has other files in it, so nothing was written. Rename that folder first.`)
