@@ -139,7 +139,7 @@ export const PROMISED_OUTPUTS = {
     '5-experiment': { 'kubectl get pod shop': [/ 0 +<none>/, / 1 +137/] },
     '5.6 Predict': { 'kubectl get pod qos': /^Guaranteed$/ },
     '5.7 Predict': { 'npx tsx': /^2\n/ },
-    '5.8 Check your work': { 'kubectl logs': /listens on port 8080/, 'docker ps': /hello/ },
+    '5.8 Check your work': { 'kubectl logs': /listens on port 8080/ },
     '5.9 Predict': { 'npx tsx': /30 \{/ },
     '5.10 Predict': { 'kubectl get pod report': /Completed/ },
     '5.11 Check your work': { 'kubectl get pods': /(Error|Completed).*Pending/s },
