@@ -39,7 +39,7 @@ export const ANSWER_WITHIN_MS = 3 * 60_000
 
 const WATCHES = /^kubectl .* (--watch|-w)( |$)|^etcdctl watch /
 const LOOKS =
-  /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get|sort|npm run cluster -- logs) /
+  /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get|sort|for|npm run cluster -- logs) /
 /** These have no effect, and can give up too early. */
 const WAITS = /^kubectl (wait|rollout status) /
 const SETS_VARIABLE = /^(?:export )?(\w+)=(?:\$\(.*\)|\S+)$/

@@ -119,6 +119,7 @@ describe('the site', () => {
     )
     expect(unexplained).toEqual([])
     expect(files.get('lab-3.4.html')).toContain('data-does="run">The test suite</button> is green')
+    expect(files.get('lab-4.12.html')).toContain('try it in <button type="button" data-does="cluster">')
     for (const name of ['lab-3.html', 'lab-3.13.html']) expect(files.get(name)).toMatch(/new to you.*chapter-scheduler/)
   })
 
