@@ -1534,12 +1534,6 @@
       const dueMs = nextTime(fields, Math.max(sinceMs, nowMs - MINUTE_MS))
       return dueMs !== undefined && dueMs <= nowMs ? dueMs : undefined
 - step: "4.12"
-  name: recurses-through-all-times
-  mistake: Follows the times by recursion, which overflows the stack when thousands were missed.
-  file: workloads/cron-job.ts
-  find: "for (let ms = nextTime(fields, fromMs); ms !== undefined && ms <= nowMs; ms = nextTime(fields, ms)) latest = ms"
-  replace: "const follow = (ms?: number): number | undefined => (ms === undefined || ms > nowMs ? undefined : (follow(nextTime(fields, ms)) ?? ms))\n    latest = follow(nextTime(fields, fromMs))"
-- step: "4.12"
   name: deadline-of-zero-is-none
   mistake: Takes a deadline of 0 seconds for no deadline.
   file: workloads/cron-job.ts

@@ -6,12 +6,22 @@ import { packSlices } from '#controllers/endpoints/pack.ts'
 import { endpointPorts } from '#controllers/endpoints/pod-endpoint.ts'
 import { endpointSubsets } from '#controllers/endpoints/subsets.ts'
 import { reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
+import { reconcileCronJob } from '#controllers/given/cron-job/reconcile.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/endpoints/reconcile.ts'
 import { createReconcileLoop } from '#controllers/given/framework/control-loop.ts'
 import { stabilized } from '#controllers/workloads/autoscaler.ts'
+import { latestDue } from '#controllers/workloads/cron-job.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
-import type { Deployment, EndpointSlice, HorizontalPodAutoscaler, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type {
+  CronJob,
+  Deployment,
+  EndpointSlice,
+  HorizontalPodAutoscaler,
+  Pod,
+  ReplicaSet,
+  Stored,
+} from '#kit/api/objects.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import {
@@ -31,6 +41,7 @@ vi.mock('#controllers/endpoints/pack.ts', { spy: true })
 vi.mock('#controllers/endpoints/pod-endpoint.ts', { spy: true })
 vi.mock('#controllers/endpoints/subsets.ts', { spy: true })
 vi.mock('#controllers/workloads/autoscaler.ts', { spy: true })
+vi.mock('#controllers/workloads/cron-job.ts', { spy: true })
 
 describe('a Deployment', () => {
   const strategy = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
@@ -134,4 +145,14 @@ it('an autoscaler shows no proposal that is at the very edge of its window', () 
     nowMs: NOW_MS,
   })
   expect(vi.mocked(stabilized).mock.lastCall?.[1]).toEqual(proposals.slice(1))
+})
+
+it('after a long pause, a CronJob shows only the last day of its missed times', () => {
+  const spec = { schedule: '* * * * 1-5', timeZone: 'UTC', jobTemplate: {} }
+  const status = { lastScheduleTime: '2025-12-01T00:00:00Z' }
+  const cronJob = stored('CronJob', 'backup', { spec, status }) as Stored<CronJob>
+  const { actions } = reconcileCronJob({ cronJob, jobs: [], nowMs: Date.parse('2026-01-04T12:00:00Z') })
+  const fridayMs = Date.parse('2026-01-02T23:59:00Z')
+  expect(actions[0]).toMatchObject({ object: { metadata: { name: `backup-${fridayMs / 60_000}` } } })
+  expect(vi.mocked(latestDue).mock.lastCall?.[1]).toBeGreaterThanOrEqual(fridayMs - 24 * 3_600_000)
 })

@@ -210,10 +210,6 @@ describe('the time that was due last', () => {
       }
       expect(last('* * * * *')).toEqual({ found: '2026-01-01T12:00', isQuick: true })
       expect(last('0 0 1 3 *')).toEqual({ found: '2025-03-01T00:00', isQuick: true })
-      noteRule('The last time is also found if thousands of times lie before it, and none in the last day.')
-      const sunday = '2026-01-04T12:00:00'
-      noteInput({ schedule: '* * * * 1-5', since: '2025-12-01T00:00:00', now: sunday })
-      expect(text(latestDue(fields('* * * * 1-5'), ms('2025-12-01T00:00:00'), ms(sunday)))).toBe('2026-01-02T23:59')
     },
   )
 })

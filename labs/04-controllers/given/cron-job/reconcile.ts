@@ -9,7 +9,7 @@ import { controllerReference } from '#controllers/claims.ts'
 import { cronStep, latestDue, nextTime } from '#controllers/workloads/cron-job.ts'
 import type { CronJob, Job, Stored } from '#kit/api/objects.ts'
 import type { Action, CreateAction, Decision, DeleteAction, NoteAction } from '#kit/contracts/controllers.ts'
-import { parseSchedule, type Schedule } from '#kit/cron/schedule.ts'
+import { type CronFields, parseSchedule, type Schedule } from '#kit/cron/schedule.ts'
 import { isJobOver, jobCondition } from '../job/conditions.ts'
 import { toTime } from '../times.ts'
 import { deletion, event, note, writeStatus } from '../writes.ts'
@@ -19,6 +19,7 @@ export const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 /** Look a little after the time, so that a clock that is slightly slow does not miss it. Upstream: nextScheduleDelta. */
 const LATE_MS = 100
 const MINUTE_MS = 60_000
+const DAY_MS = 24 * 60 * MINUTE_MS
 
 export interface CronJobWorld {
   readonly cronJob: Stored<CronJob>
@@ -76,11 +77,30 @@ function freeMinute(dueMs: number, jobs: readonly Stored<Job>[]): number | undef
 type ValidSchedule = Exclude<Schedule, { problem: string }>
 
 function latestOf(schedule: ValidSchedule, sinceMs: number, nowMs: number, deadlineSeconds?: number) {
-  if ('fields' in schedule) return latestDue(schedule.fields, sinceMs, nowMs, deadlineSeconds)
+  if ('fields' in schedule) {
+    const { fields } = schedule
+    return latestDue(fields, withinADayOfLatest(fields, sinceMs, nowMs), nowMs, deadlineSeconds)
+  }
   const times = Math.floor((nowMs - sinceMs) / schedule.everyMs)
   const dueMs = sinceMs + times * schedule.everyMs
   const isTooLate = deadlineSeconds !== undefined && nowMs > dueMs + deadlineSeconds * 1000
   return times > 0 && !isTooLate ? dueMs : undefined
+}
+
+/**
+ * A later `sinceMs` with the same latest time. Step 4.12 accepts a `latestDue` that follows the times by recursion, so it
+ * gets those of one day at most.
+ */
+function withinADayOfLatest(fields: CronFields, sinceMs: number, nowMs: number): number {
+  let fromMs = sinceMs
+  let untilMs = nowMs
+  while (untilMs - fromMs > DAY_MS) {
+    const middleMs = Math.floor((fromMs + untilMs) / 2)
+    const nextMs = nextTime(fields, middleMs)
+    if (nextMs !== undefined && nextMs <= nowMs) fromMs = middleMs
+    else untilMs = middleMs
+  }
+  return fromMs
 }
 
 function nextOf(schedule: ValidSchedule, sinceMs: number, nowMs: number): number | undefined {
