@@ -131,9 +131,9 @@ describe('the other pages', () => {
     expect(page.match(/(?<=^\| )\d\.\d+(?= )/gm)).toEqual(ids)
   })
 
-  it('docs/glossary.md maps names of the kit to upstream', () => {
+  it('kit/upstream-names.md maps names of the kit to upstream', () => {
     const components = ['etcd', 'API server', 'Scheduler', 'Controllers', 'Kubelet', 'kube-proxy']
-    const problems = checkGlossary(readFileSync(join(root, 'docs/glossary.md'), 'utf8'), (section) => {
+    const problems = checkGlossary(readFileSync(join(root, 'kit/upstream-names.md'), 'utf8'), (section) => {
       const { name } = labs[components.indexOf(section)]!
       return readSources(`solutions/${name}`, `labs/${name}/given`, 'kit/core')
     })

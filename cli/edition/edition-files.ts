@@ -58,6 +58,7 @@ const ROOT_FILES = [
   'docs/compatibility.md',
   'docs/architecture.md',
   'docs/glossary.md',
+  'kit/upstream-names.md',
 ]
 const KIT_FOLDERS = [
   'core',

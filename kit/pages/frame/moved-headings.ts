@@ -4,6 +4,9 @@
  */
 const MOVED: Readonly<Record<string, string>> = {
   'architecture.html#data-and-identities': 'architecture.html#identities',
+  'architecture.html#the-lessons': 'architecture.html#the-lessons-and-the-shop',
+  'architecture.html#the-shop': 'architecture.html#the-lessons-and-the-shop',
+  'authoring.html#adding-a-lab': 'authoring.html#adding-a-step',
   'authoring.html#exporting-a-module': 'maintaining.html#exporting-a-module',
   'authoring.html#following-upstream': 'maintaining.html#following-upstream',
   'authoring.html#recording-a-release': 'maintaining.html#recording-a-release',
@@ -41,6 +44,12 @@ const MOVED: Readonly<Record<string, string>> = {
   'first-hour.html#what-a-scheduler-does': 'lab-3.html',
   'first-hour.html#what-next': 'labs.html',
   'first-hour.html#your-scheduler-in-a-cluster': 'cluster.html',
+  'glossary.html#api-server': 'upstream-names.html#api-server',
+  'glossary.html#controllers': 'upstream-names.html#controllers',
+  'glossary.html#etcd': 'upstream-names.html#etcd',
+  'glossary.html#kube-proxy': 'upstream-names.html#kube-proxy',
+  'glossary.html#kubelet': 'upstream-names.html#kubelet',
+  'glossary.html#scheduler': 'upstream-names.html#scheduler',
   'grading-on-a-cluster.html#the-wall': 'grading-on-a-cluster.html#isolation',
   'grading-on-a-cluster.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#a-workshop': 'grading-reference.html#a-workshop',

@@ -40,7 +40,11 @@ const ABOUT_CORE = /<!-- (core|end of core) -->[\s\S]*?<!-- \/\1 -->/g
 const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
 
 const BEFORE_LABS = {
-  Learn: docs('first-hour', 'labs', 'browser', 'small-components', 'glossary', 'upgrading'),
+  Learn: [
+    ...docs('first-hour', 'labs', 'browser', 'small-components', 'glossary'),
+    'kit/upstream-names.md',
+    ...docs('upgrading'),
+  ],
 }
 /** By reader, as in `docs/README.md`. The pages of the incidents join the first group. */
 const AFTER_LABS = {
