@@ -31,7 +31,7 @@ import { describeError } from '#kit/contracts/log.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
-import { setVariable } from './user-shell.mjs'
+import { setVariable } from './shell/user-shell.mjs'
 
 type Flags = ReturnType<typeof readFlags>
 

@@ -48,7 +48,7 @@ import { placesOf } from './incident/places.ts'
 import { clearSaved, readHintCount, readSaved } from './incident/saves.ts'
 import { commandLine } from './incident/serve-exec.ts'
 import { check, giveUp } from './incident/verdict.ts'
-import { unsetVariable } from './user-shell.mjs'
+import { unsetVariable } from './shell/user-shell.mjs'
 
 const WITHOUT_ARGUMENTS: Readonly<Record<string, (game: Game) => Promise<number> | number>> = {
   check,

@@ -33,7 +33,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
-import { copyInto } from './user-shell.mjs'
+import { copyInto } from './shell/user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {
   const { positionals } = parseArgs({ args, allowPositionals: true, options: {} })

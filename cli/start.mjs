@@ -13,13 +13,13 @@ import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
 import { TO_LAB } from '#loading/ways-in.mjs'
-import { helpOf, listCommands } from './help.mjs'
-import { installPackages } from './install-packages.mjs'
-import { keptFlags, withoutSeparator } from './kept-flags.mjs'
-import { isSupported, SUPPORTED } from './node-version.mjs'
-import { describeStepNumber, describeUnknownFlag } from './test-flags.mjs'
-import { useDockerContext } from './use-docker-context.mjs'
-import { isWindowsShell, setVariable } from './user-shell.mjs'
+import { installPackages } from './install/install-packages.mjs'
+import { helpOf, listCommands } from './launch/help.mjs'
+import { isSupported, SUPPORTED } from './launch/node-version.mjs'
+import { describeStepNumber, describeUnknownFlag } from './launch/test-flags.mjs'
+import { useDockerContext } from './launch/use-docker-context.mjs'
+import { keptFlags, withoutSeparator } from './shell/kept-flags.mjs'
+import { isWindowsShell, setVariable } from './shell/user-shell.mjs'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '..')
@@ -91,7 +91,7 @@ const [command = '', ...args] = typed[0] === 'cluster' && typed[1] === 'up' ? ty
 const isPackage = basename(dirname(root)) === 'node_modules'
 /** Messages name commands as they are typed in a clone on Linux. */
 const renamesCommands = isPackage || isWindowsShell()
-if (renamesCommands) await import('./name-commands.mjs')
+if (renamesCommands) await import('./shell/name-commands.mjs')
 checkNode()
 const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
 if (['', 'help', '--help', '-h'].includes(command)) {
@@ -261,7 +261,7 @@ async function runInOwnProcess() {
   const mine = learnersLabs()
   const compiled = await compiledFile()
   const hooks = compiled ? [] : [import.meta.resolve('#loading/register.mjs')]
-  if (renamesCommands) hooks.push(pathToFileURL(join(here, 'name-commands.mjs')).href)
+  if (renamesCommands) hooks.push(pathToFileURL(join(here, 'shell', 'name-commands.mjs')).href)
   const child = spawn(
     process.execPath,
     [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? fileOf(command), ...args],

@@ -8,7 +8,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { installPackages } from './install-packages.mjs'
+import { installPackages } from './install/install-packages.mjs'
 
 const kit = join(import.meta.dirname, '..')
 const OTHER_WAYS = `Does your course hand out a zip? Then name the new one, or its unpacked folder: npm run update -- FILE.zip

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { helpOf } from '#cli/help.mjs'
-import { isSupported, SUPPORTED } from '#cli/node-version.mjs'
+import { helpOf } from '#cli/launch/help.mjs'
+import { isSupported, SUPPORTED } from '#cli/launch/node-version.mjs'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { guideSection, readCatalog } from '#course/catalog.ts'
@@ -178,7 +178,7 @@ describe('the README', () => {
   })
 
   it("shows the draft of lab 3's first task", () => {
-    // cli/first-task.test.ts checks the report that this draft gets.
+    // cli/tests/first-task.test.ts checks the report that this draft gets.
     const guide = readPage(root, 'labs/03-scheduler/guide/03-filtering-by-resources-and-host-ports.md')
     expect(guide).toContain(`\`\`\`ts\n${fenced('ts', 2)}\`\`\``)
   })

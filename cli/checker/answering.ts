@@ -6,7 +6,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { visibleIdOf } from '../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../checker/report/answers.ts'
 import type { Decisions } from '../../checker/shared/decisions.ts'
-import { isWindowsShell, shellWord } from '../user-shell.mjs'
+import { isWindowsShell, shellWord } from '../shell/user-shell.mjs'
 import { decisionsFile, type Flags } from './flags.ts'
 
 /** They decide whose a submission is, or how it is judged. Flags that write files are left out. */

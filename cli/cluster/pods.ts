@@ -33,7 +33,7 @@ export async function explain(pod: string, { name, namespace }: { name: string; 
     // The learner's scheduler decides, so its code has to explain.
     await registerHook(state.mine)
   }
-  const { explainPod } = await import('../explain-pod.ts')
+  const { explainPod } = await import('./explain-pod.ts')
   const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'explain')
   try {
     console.log(await explainPod(client, podName, namespace, state.schedulerConfig))

@@ -26,8 +26,8 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { describeCodeStatus, heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
+import { setVariable } from '../shell/user-shell.mjs'
 import { paintFault } from '../up/messages.ts'
-import { setVariable } from '../user-shell.mjs'
 
 const ANSWER_TIMEOUT_MS = 5_000
 

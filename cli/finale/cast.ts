@@ -1,6 +1,6 @@
 /** What differs between the finale of the lessons and that of the labs. `cli/finale.ts` has all that they share. */
 import type { BootOptions } from '#cluster/boot/boot-options.ts'
-import type { UpFlags } from '../cluster-options.ts'
+import type { UpFlags } from '../up/cluster-options.ts'
 import type { Finale } from './experiments.ts'
 import type { ShopManifest } from './shop-manifest.ts'
 

@@ -3,7 +3,7 @@ import { relative } from 'node:path'
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { SHOP, SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
-import { useKubeconfig } from '../user-shell.mjs'
+import { useKubeconfig } from '../shell/user-shell.mjs'
 import type { Cast } from './cast.ts'
 import { EXPERIMENTS } from './experiments.ts'
 

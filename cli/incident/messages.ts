@@ -12,7 +12,7 @@ import { type Incident, type IncidentScenario, KIND_NAMES } from '#incidents/inc
 import { INCIDENTS } from '#incidents/list.ts'
 import { isSolved } from '#incidents/progress.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { useKubeconfig } from '../user-shell.mjs'
+import { useKubeconfig } from '../shell/user-shell.mjs'
 import { KUBECONFIG, placesOf } from './places.ts'
 
 export const paint = createPaint(wantsColours(process.stdout))

@@ -16,11 +16,11 @@ import { paint } from '#course/terminal/stdout-paint.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
-import type { UpFlags } from '../cluster-options.ts'
 import { heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { leadAtStart } from '../own-code/lead.ts'
 import { describeLoadError } from '../own-code/load-error.ts'
-import { shellWord, useKubeconfig } from '../user-shell.mjs'
+import { shellWord, useKubeconfig } from '../shell/user-shell.mjs'
+import type { UpFlags } from './cluster-options.ts'
 
 export interface StartupResult {
   readonly tookMs: number

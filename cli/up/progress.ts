@@ -8,7 +8,7 @@ import type { BootPhase } from '#cluster/boot/boot-context.ts'
 import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
-import type { UpFlags } from '../cluster-options.ts'
+import type { UpFlags } from './cluster-options.ts'
 
 const LAST_PHASES: readonly BootPhase[] = ['components', 'nodes']
 const MARKS = { passed: paint.good('✔'), failed: paint.bad('✖'), 'not checked': paint.open('○') }

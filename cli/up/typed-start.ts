@@ -1,7 +1,7 @@
 /** The flags of this start as they were typed, for the command that repeats it. */
 import { isUnderSudo } from '#cluster/processes/rights.ts'
 import type { TypedStart } from '#cluster/processes/start-command.ts'
-import { shellWord } from '../user-shell.mjs'
+import { shellWord } from '../shell/user-shell.mjs'
 
 export function typedStart(args: readonly string[]): TypedStart {
   const flags: string[] = []

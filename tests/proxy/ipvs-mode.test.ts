@@ -1,6 +1,6 @@
 /** kube-proxy in IPVS mode, with the table and the rules in memory. ipvs.docker.test.ts sends real packets. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { readUpFlags } from '#cli/cluster-options.ts'
+import { readUpFlags } from '#cli/up/cluster-options.ts'
 import { checkOptions } from '#cluster/boot/boot-options.ts'
 import { hasIpvs, parseIpvsTable } from '#cluster/network/node-ipvs.ts'
 import type { CoreEvent, Endpoint, EndpointSlice, Service } from '#kit/api/objects.ts'

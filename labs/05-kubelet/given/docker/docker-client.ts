@@ -8,7 +8,7 @@ import Docker from 'dockerode'
 /**
  * A client for the engine in DOCKER_HOST, or for the local one. Nothing is sent before the first call.
  *
- * `cli/use-docker-context.mjs` puts the user's Docker context into these variables.
+ * `cli/launch/use-docker-context.mjs` puts the user's Docker context into these variables.
  */
 export function createDockerClient(): Docker {
   const { CLUSTER_ENGINE_TLS_FOLDER: folder, CLUSTER_ENGINE_TLS_SKIP_VERIFY: skipVerify } = process.env

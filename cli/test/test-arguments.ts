@@ -1,7 +1,7 @@
 /** Reads the arguments of `npm test`. Flags that are not the kit's own go to Vitest. */
 import { type CliOptions, parseCLI } from 'vitest/node'
 import { UsageError } from '#course/terminal/usage-error.ts'
-import { OWN_FLAGS } from './test-flags.mjs'
+import { OWN_FLAGS } from '../launch/test-flags.mjs'
 
 export interface TestArguments {
   readonly isQuick: boolean

@@ -14,7 +14,7 @@ import { writtenFunctions } from '#course/runner/parts/parts.ts'
 import { oneOf, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
-import { typedStart } from './up/typed-start.ts'
+import { typedStart } from './typed-start.ts'
 
 export interface UpFlags extends Omit<BootOptions, 'apiServerPort' | 'base' | 'onStarted'> {
   readonly port?: number

@@ -21,8 +21,8 @@ import { memoize } from '#kit/memoize.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { sample } from '#testing/sampling.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
-import { solutionLines } from './solution.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
+import { solutionLines } from '../solution.ts'
 
 const NARROW = { paint: createPaint(false), width: 40 }
 const IMPORTS = /^ {2}Imports +to add to (\S+)\n\n([\s\S]*?)\n\n/gm

@@ -12,7 +12,7 @@ import { outsideOfTests, runCommand } from '#authoring/gate/command-line.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 
 const SCREEN_LINES = 24
 const QUEUE = 'labs/03-scheduler/src/queue.ts'

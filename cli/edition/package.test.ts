@@ -5,8 +5,8 @@ import { expect, it } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
-import { createImportGraph } from './edition/import-graph.ts'
-import { workshopFiles } from './edition/workshop-files.ts'
+import { createImportGraph } from './import-graph.ts'
+import { workshopFiles } from './workshop-files.ts'
 
 it('the package has all files that its files import, and no tests of the kit itself', () => {
   const packed = packedFiles(root)

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
+import { describeStepNumber, describeUnknownFlag, VITEST_FLAGS } from '../launch/test-flags.mjs'
 import { parseTestArguments } from './test-arguments.ts'
-import { describeStepNumber, describeUnknownFlag, VITEST_FLAGS } from './test-flags.mjs'
 
 it.each(['--all', '--sampled', '--quick'])('the word after %s chooses the files', (flag) => {
   expect(parseTestArguments([flag, 'taints']).filter).toEqual(['taints'])

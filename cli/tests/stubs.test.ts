@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
-import { generateAll } from './stubs.ts'
+import { generateAll } from '../stubs.ts'
 
 const LAB_YAML = 'labs/03-scheduler/lab.yaml'
 const GUIDE = 'labs/03-scheduler/README.md'

@@ -16,7 +16,7 @@ import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { RELEASED_LESSONS } from '#tests/testing/released-lessons.ts'
-import { SHOP_MANIFEST } from '../kit/examples/shop/releases.ts'
+import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 
 const FILE = 'labs/03-scheduler/src/small-scheduler.ts'
 let root: string

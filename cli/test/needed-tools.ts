@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Tool } from '#testing/tools.ts'
-import { createImportGraph } from './edition/import-graph.ts'
+import { createImportGraph } from '../edition/import-graph.ts'
 
 const TOOLS_MODULE = 'kit/testing/tools.ts'
 /** The kit's images are made of the machine's own programs. */

@@ -14,7 +14,7 @@ import { hashKit } from '#course/runner/session/result-cache.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
-import { createPristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
+import { createPristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 
 const LAB = '01-etcd-raft'
 const SRC = `labs/${LAB}/src`

@@ -15,7 +15,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { WAYS_IN } from '#loading/ways-in.mjs'
 import { solutionFile } from '#loading/whose-file.ts'
 import { sample } from '#testing/sampling.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 
 /** For each lab: a change that spoils our solution of the first task, and the harm that the report must begin with. */
 const MISTAKES: Readonly<Record<number, readonly [find: string, replacement: string, harm: RegExp]>> = {

@@ -20,8 +20,8 @@ import { eventually } from '#testing/eventually.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { hasTool } from '#testing/tools.ts'
 
-const START = fileURLToPath(new URL('./start.mjs', import.meta.url))
-const COMMAND = fileURLToPath(new URL('./etcd.ts', import.meta.url))
+const START = fileURLToPath(new URL('../start.mjs', import.meta.url))
+const COMMAND = fileURLToPath(new URL('../etcd.ts', import.meta.url))
 const LIMIT_MS = 90_000 * timeoutFactor
 
 interface Run {

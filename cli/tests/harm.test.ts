@@ -12,7 +12,7 @@ import { readCatalog } from '#course/catalog.ts'
 import { coreSteps } from '#course/core.ts'
 import { readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../checker/judge/pristine-tree.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 
 const DEMO = 'labs/04-controllers/tests/demos/step-3.ts'
 const HARM = 'The shop asked for 3 pods, and has 6.'

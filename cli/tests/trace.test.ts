@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { main } from './trace.ts'
+import { main } from '../trace.ts'
 
 afterEach(() => {
   vi.restoreAllMocks()

@@ -19,7 +19,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { writeFiles } from '#tests/testing/small-repository.ts'
-import { isSupported } from './node-version.mjs'
+import { isSupported } from '../launch/node-version.mjs'
 
 const WANTED = { '': { dependencies: {} }, 'node_modules/@some/tool': { version: '2.0.0', integrity: 'sha512-' } }
 const READ_LOCK = `import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'

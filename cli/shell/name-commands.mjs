@@ -4,7 +4,7 @@
  */
 import { withNpmCmd } from './user-shell.mjs'
 
-const isPackage = new URL('../..', import.meta.url).pathname.endsWith('/node_modules/')
+const isPackage = new URL('../../..', import.meta.url).pathname.endsWith('/node_modules/')
 const rename = isPackage ? withCommand : withNpmCmd
 
 for (const stream of [process.stdout, process.stderr]) {

@@ -12,7 +12,7 @@ import { runCommand } from '#authoring/gate/command-line.ts'
 import { type CommandSession, startCommandSession } from '#authoring/gate/command-session.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
-import { helpOf } from './help.mjs'
+import { helpOf } from '../launch/help.mjs'
 
 let small: SmallRepository
 
