@@ -4,7 +4,7 @@
  * In the core, this builder saves right code for each step. With Docker, it also makes and repairs the mistakes that
  * the guides invite to. It does not write the extensions, because our solution stands in for them anyway.
  */
-import { readFileSync, rmSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFailed } from 'vitest'
 import type { Lab } from '#course/catalog.ts'
@@ -172,6 +172,15 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
       // Our code would give the same results. The terminal names only calls in the last saved file, which a variant may not need.
       if (!variant) await cluster.says(/has called your/)
       await eventually(async () => expect(await remainingApps()).toEqual(promises.leaves ?? []), ANSWER_WITHIN_MS)
+    },
+
+    /** @param kit the root of another kit, in which somebody has finished the lab's core */
+    async followExperimentsWithCodeOf(kit: string): Promise<void> {
+      printTranscriptOnFailure()
+      cpSync(join(kit, 'labs', lab.name, 'src'), join(root, 'labs', lab.name, 'src'), { recursive: true })
+      await start()
+      for (const id of lab.core.steps) await followExperiment(id)
+      await cluster.says(/has called your/)
     },
 
     async followLongerExperiment(): Promise<void> {

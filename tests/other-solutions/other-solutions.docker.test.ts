@@ -10,7 +10,7 @@
  * @module-tag early
  */
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, type TestContext } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
 import { runSolved, type SolvedStep } from '#authoring/gate/solved-steps.ts'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
@@ -19,12 +19,14 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
+import { createBuilder } from '#tests/guides/builder.ts'
 import type { PristineTree } from '../../checker/judge/pristine-tree.ts'
 import { createKitWithSolution, OTHER_SOLUTIONS } from './kit-with-solution.ts'
 
-const SAMPLE = ['all-steps tests/controllers', 'six-cores tests/proxy']
+const SAMPLE = ['all-steps tests/controllers', 'six-cores tests/proxy', 'six-cores experiments of lab 3']
 const COMPONENT_TESTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'kubelet', 'proxy', 'recordings']
 const SEEDS = 30
+const CLOSE_WITHIN_MS = 5 * 60_000
 /** The tests need these, and the checker's copy of the kit lacks them. */
 const FOR_TESTS = ['tests', 'authoring', 'docs', 'README.md', 'vitest.config.ts']
 
@@ -33,7 +35,7 @@ const { OTHER_SOLUTION } = process.env
 const solutions = OTHER_SOLUTION ? { [OTHER_SOLUTION]: resolve(OTHER_SOLUTION) } : OTHER_SOLUTIONS
 
 /** Each gets the root of a kit that has the solution. */
-const checks: Record<string, (root: string) => Promise<void>> = {
+const checks: Record<string, (root: string, test: TestContext) => Promise<void>> = {
   steps: expectStepsToPass,
   ...Object.fromEntries(
     COMPONENT_TESTS.map((name) => [
@@ -42,6 +44,7 @@ const checks: Record<string, (root: string) => Promise<void>> = {
     ]),
   ),
   simulation: (root) => expectSuccess(root, 'soak', 'simulation', '--mine', 'all', '--seeds', `${SEEDS}`),
+  ...Object.fromEntries(labs.map((lab) => [`experiments of lab ${lab.number}`, experimentsOf(lab)])),
 }
 
 const all = Object.keys(solutions).flatMap((name) => Object.keys(checks).map((check) => `${name} ${check}`))
@@ -57,18 +60,30 @@ describeWith(['docker', 'kubectl', 'etcd', 'etcdctl'], "somebody else's code:", 
     afterAll(() => kit.remove())
 
     const own = Object.entries(checks).filter(([check]) => chosen.includes(`${name} ${check}`))
-    it.each(own)('%s', { timeout: 0 }, (_, check) => check(kit.root))
+    for (const [title, check] of own) it(title, { timeout: 0 }, (test) => check(kit.root, test))
   })
 })
 
+function writtenSteps(root: string, lab: Lab): Step[] {
+  return lab.steps.filter((step) => readParts(root, lab, step).every(({ written }) => written))
+}
+
 /** Otherwise, a failure of the other checks would prove nothing about the kit. */
 async function expectStepsToPass(root: string): Promise<void> {
-  const isWritten = (lab: Lab, step: Step) => readParts(root, lab, step).every(({ written }) => written)
-  const solved = labs.map((lab) => ({ lab, steps: lab.steps.filter((step) => isWritten(lab, step)) }))
+  const solved = labs.map((lab) => ({ lab, steps: writtenSteps(root, lab) }))
   const results: SolvedStep[] = []
   await runSolved(root, solved, (result) => results.push(result))
   expect(results.length, 'the number of written steps').toBeGreaterThan(0)
   expect(results.filter(({ problems }) => problems.length > 0)).toEqual([])
+}
+
+function experimentsOf(lab: Lab) {
+  return async (root: string, test: TestContext): Promise<void> => {
+    test.skip(writtenSteps(root, lab).length === 0, 'This solution has no step of the lab.')
+    const builder = await createBuilder(lab, 'docker')
+    onTestFinished(() => builder.close(), CLOSE_WITHIN_MS)
+    await builder.followExperimentsWithCodeOf(root)
+  }
 }
 
 async function expectSuccess(root: string, ...command: string[]): Promise<void> {
