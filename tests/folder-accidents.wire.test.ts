@@ -294,12 +294,14 @@ describe.runIf(process.platform === 'linux')('an engine', () => {
     expect(engine.names('volumes')).toEqual([])
   })
 
-  it('that keeps an empty network is quoted, the data is deleted, and the next start has that network', async () => {
+  it.each([
+    ['network bm-default has active endpoints', 403],
+    ['"bm-default" has associated containers with it: network is being used', 500],
+  ])('that keeps an empty network is quoted, and the next start has that network: %s', async (refusal, status) => {
     await start('kit')
     addContainers('kit')
-    const refusal = 'network bm-default has active endpoints'
     const IPAM = { Config: [{ Subnet: '10.249.0.0/16' }] }
-    Object.assign(engine.items.networks[0]!, { refusal, IPAM })
+    Object.assign(engine.items.networks[0]!, { refusal, refusalStatus: status, IPAM })
     const said = await type('kit', 'down --delete-data')
     for (const text of ['its data is deleted', refusal, 'restart Docker']) expect(said).toContain(text)
     expect([engine.names('containers'), engine.names('volumes')]).toEqual([[], []])

@@ -356,6 +356,14 @@ describe('a server', () => {
     expect([...stdout.matchAll(/^ *Next.*:.*\n *npm run guide (\S+)$/gm)].map(([, id]) => id)).toEqual(next)
   })
 
+  it('shows only the experiment of a core step, and says so if a step has none', async () => {
+    const { stdout } = await runCommand(['guide', '4.6', 'see'], repositoryRoot)
+    expect(stdout).toMatch(/See it.*impatient-shop\.yaml/s)
+    expect(stdout).not.toContain('What production does differently')
+    const optional = await runCommand(['guide', '4.12', 'see'], repositoryRoot)
+    expect(optional).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('no section "See it"') })
+  })
+
   it('gives the guide of a later step what holds for all steps, in a fold', async () => {
     const { stdout } = await runCommand(['guide', '4.2'], repositoryRoot)
     const [, answer = ''] = /For all steps of this lab: npm run guide 4\.2 (\d+)/.exec(stdout) ?? []

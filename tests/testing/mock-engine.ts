@@ -14,6 +14,7 @@ interface Item {
   readonly isStopped?: boolean
   /** The engine refuses to delete it, with this message. */
   readonly refusal?: string
+  readonly refusalStatus?: number
 }
 
 type Kind = 'volumes' | 'networks' | 'containers' | 'images'
@@ -41,7 +42,7 @@ export async function startMockEngine() {
     const item = items[kind].find(({ Name }) => Name === name)
     if (!item) return answer(404, { message: 'not found' })
     if (request.method !== 'DELETE') return answer(200, shown(item))
-    if (item.refusal) return answer(403, { message: item.refusal })
+    if (item.refusal) return answer(item.refusalStatus ?? 403, { message: item.refusal })
     items[kind] = items[kind].filter((other) => other !== item)
     return answer(204)
   })

@@ -514,6 +514,13 @@ describe("the manual's example", () => {
 })
 
 describe('an ordinary week', () => {
+  it('warns that an empty list of steps chooses none', async () => {
+    annAndBob(RIGHT, 1)
+    put('week.yaml', FILE.replace('steps: 3.3, 3.4', 'steps:'))
+    await run('week.yaml --step 3.3')
+    expect(printed).toContain('"steps" is empty')
+  })
+
   it('has one question about all idle repositories, whose first answer gives no points', async () => {
     const clone = (id: string, files: Files) => {
       for (const [path, text] of Object.entries(files)) put(`clones/${id}/${SRC}${path}`, text as string)

@@ -10,10 +10,11 @@ import type { Boot } from '../boot-context.ts'
 import { findPlace } from './find-place.ts'
 
 let home: string
+let programs: string[]
 
 vi.mock('../../images/host-program.ts', async (original) => ({
   ...(await original<object>()),
-  findProgram: async (name: string) => (name === 'apt-get' ? '/usr/bin/apt-get' : undefined),
+  findProgram: async (name: string) => (programs.includes(name) ? `/usr/bin/${name}` : undefined),
   runProgram: async () => ({ ok: true, stdout: `ada:x:54321:54321::${home}:/bin/sh\n`, stderr: '' }),
 }))
 // The machine that runs this test may have Docker Desktop.
@@ -24,6 +25,7 @@ vi.mock('node:fs', async (original) => {
 
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'home-'))
+  programs = ['apt-get']
 })
 afterEach(() => {
   vi.restoreAllMocks()
@@ -50,6 +52,9 @@ describe.runIf(process.platform === 'linux')('with Docker Desktop for Linux', ()
     vi.spyOn(process, 'getuid').mockReturnValue(0)
     vi.stubEnv('DOCKER_HOST', undefined)
     vi.stubEnv('SUDO_UID', '54321')
+    expect(await obstacleToInstalling('silent')).toEqual(engine && expect.stringContaining(`(${engine})`))
+    // Rootless Docker brings this program, and root must not start it either.
+    programs.push('dockerd')
     expect(await obstacleToInstalling('silent')).toEqual(engine && expect.stringContaining(`(${engine})`))
   })
 })
