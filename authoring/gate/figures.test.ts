@@ -17,7 +17,7 @@ import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
-import { createKitWithSolution, OTHER_SOLUTIONS } from '#tests/other-solutions/kit-with-solution.ts'
+import { createKitWithSolution, OTHER_SOLUTIONS } from '../other-solutions/kit-with-solution.ts'
 import { fillFigures } from './guide-figures.ts'
 import { readCourse } from './read-course.ts'
 

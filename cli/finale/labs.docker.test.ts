@@ -11,6 +11,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { outsideOfTests, runCommand } from '#authoring/gate/command-line.ts'
+import { createKitWithSolution, OTHER_SOLUTIONS } from '#authoring/other-solutions/kit-with-solution.ts'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { writtenFunctions } from '#course/runner/parts/parts.ts'
@@ -18,7 +19,6 @@ import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createKitWithSolution, OTHER_SOLUTIONS } from '#tests/other-solutions/kit-with-solution.ts'
 
 const NAME = `finale-${process.pid}`
 const WITHIN_MS = 1_200_000

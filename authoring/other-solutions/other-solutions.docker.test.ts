@@ -11,8 +11,6 @@
  */
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, type TestContext } from 'vitest'
-import { runCommand } from '#authoring/gate/command-line.ts'
-import { runSolved, type SolvedStep } from '#authoring/gate/solved-steps.ts'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -21,6 +19,8 @@ import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createBuilder } from '#tests/guides/builder.ts'
 import type { PristineTree } from '../../checker/judge/pristine-tree.ts'
+import { runCommand } from '../gate/command-line.ts'
+import { runSolved, type SolvedStep } from '../gate/solved-steps.ts'
 import { createKitWithSolution, OTHER_SOLUTIONS } from './kit-with-solution.ts'
 
 const SAMPLE = ['all-steps tests/controllers', 'six-cores tests/proxy', 'six-cores experiments of lab 3']

@@ -6,12 +6,12 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { migrateInto } from '#authoring/gate/solved-steps.ts'
 import { labNames } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
 import { createPristineTree, type PristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../checker/shared/submission.ts'
+import { migrateInto } from '../gate/solved-steps.ts'
 
 export const OTHER_SOLUTIONS = {
   'all-steps': join(import.meta.dirname, 'all-steps-d796a670.tar.gz'),
