@@ -11,8 +11,10 @@ import { plainTitle, readTable, type Table, writeTable } from '../intake/spreads
 import type { Student } from '../shared/submission.ts'
 import type { ClassRow } from './class-page.ts'
 import { matchRows } from './gradebook-rows.ts'
-import { plainLine } from './plain-text.ts'
+import { plainLine, plainText } from './plain-text.ts'
 
+/** Excel takes no longer text in a cell. */
+const MAX_CELL_LENGTH = 32_767
 const NEW_COLUMN = 'Brain & Muscle'
 /** The column for all that is added to the points of the steps. */
 const OTHER_POINTS = 'late, extra and oral'
@@ -31,7 +33,9 @@ export function gradesTable(rows: readonly ClassRow[]): string {
     name: plainLine(grade.name),
     status: grade.status,
     points: final.questions.length > 0 || final.isExcused || final.isMissing ? '' : String(final.points),
-    question: final.questions.map(plainLine).join('. '),
+    question: plainText(final.questions.join('. '))
+      .replace(/[\n\t]/g, ' ')
+      .slice(0, MAX_CELL_LENGTH),
     maximum: String(final.maxPoints),
     'days late': String(final.lateDays),
     ...Object.fromEntries(final.steps.map((step) => [titleOf(step), final.isMissing ? '' : String(step.points)])),

@@ -169,5 +169,5 @@ function aboutGradebook(filled: FilledGradebook): string[] {
 }
 
 function sentence(beginning: string, names: readonly string[]): string[] {
-  return names.length > 0 ? [`${beginning}: ${names.map((name) => plainLine(name)).join('; ')}`] : []
+  return names.length > 0 ? [`${beginning}: ${names.map(plainLine).join('; ')}`] : []
 }

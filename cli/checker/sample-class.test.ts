@@ -28,11 +28,11 @@ it("gets the README's table and question, also without a sandbox", { timeout: 60
 
   const roster = readFileSync(inSample('roster.csv'), 'utf8')
   writeFileSync(inSample('roster.csv'), `\`\`\`csv\n${roster.replace("O'Neil", 'O’Neil')}\`\`\`\n`)
-  const { stdout, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
+  const { stdout, stderr, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
 
   expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O’Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
   expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('resources may be used up to the last millicore')
-  expect(stdout).toMatch(/nothing was handed in: Hugo Sand$/m)
+  expect(stderr).toMatch(/nothing was handed in: Hugo Sand$/m)
   expect(exitCode).toBe(0)
   expect(readFileSync(inSample('results/grades.csv'), 'utf8')).toMatch(/at home.*Read the student's report and code/)
   const page = readFileSync(inSample('results/class.html'), 'utf8')
