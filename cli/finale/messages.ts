@@ -8,14 +8,15 @@ import type { Cast } from './cast.ts'
 import { EXPERIMENTS } from './experiments.ts'
 
 export function whoseComponents({ introduction, manifest: { file } }: Cast): string {
-  const whose = file === SHOP_MANIFEST ? paint.good('yours') : `ours stands in: you have none in ${SHOP_MANIFEST}`
+  const whose =
+    file === SHOP_MANIFEST ? paint.good('yours') : `ours stands in for ${SHOP_MANIFEST}, which you write in the lessons`
   return [
     '',
     'The components of this cluster:',
     introduction,
     '',
     'The manifest of the shop:',
-    `    ${file.padEnd(22)} ${whose}`,
+    `    ${`${file} `.padEnd(22)} ${whose}`,
     '',
   ].join('\n')
 }

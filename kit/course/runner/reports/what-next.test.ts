@@ -43,7 +43,7 @@ describe.each(labs)('lab $number', (lab) => {
   it('ends its core with what one has built, the command that runs it, and what comes next', () => {
     const text = ending().join(' ')
     expect(text).toContain(lab.core.built)
-    expect(text).toContain(`npm start -- --mine ${lab.number} --watch  `)
+    expect(text).toContain(`npm start -- --mine ${lab.number === 1 ? '1,2,3,4,5,6' : lab.number} --watch  `)
     expect(/Next +npm run lab (\d)/.exec(text)?.[1]).toBe({ 3: '4', 4: '5', 5: '6', 6: '2', 2: '1' }[lab.number])
     expect(text).toContain('optional steps')
     expect(ending().filter((line) => line.length > 78 && !line.includes('`'))).toEqual([])

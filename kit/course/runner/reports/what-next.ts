@@ -58,7 +58,8 @@ export function endOfCore(
   const offer = (label: string, command: string, text: string) =>
     row(label, `${padEnd(paint.link(command), FINALE_OF_LABS.length)} ${text}`)
   const rows: string[] = []
-  if (!cluster) rows.push(row('Run it', `${paint.link(startCommand(lab))}   needs Docker and kubectl`))
+  const start = nextLab ? startCommand(lab) : startCommand(...labs)
+  if (!cluster) rows.push(row('Run it', `${paint.link(start)}   needs Docker and kubectl`))
   else if (!isWatching(cluster, lab))
     rows.push(row('Run it', stopFirst(cluster)), row('', paint.link(cluster.startWith([lab.number]))))
   if (experiment) rows.push(offer('See it', experimentCommand(experiment), 'shows the experiment of this step'))
