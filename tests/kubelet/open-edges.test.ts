@@ -1,12 +1,15 @@
 /** Inputs for which the tests of lab 5 accept several answers. Here, the solution keeps to that of Kubernetes. */
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { parseLogOptions } from '#kubelet/container-logs.ts'
 import { evictionOrder } from '#kubelet/eviction.ts'
 import { computePodActions } from '#kubelet/pod-actions.ts'
 import { shouldRestart } from '#kubelet/restart-policy.ts'
 import { containerStatus } from '#kubelet/status/container-statuses.ts'
 import { graceAfterHook } from '#kubelet/termination.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { attempt, container, pod, runtime } from '../../labs/05-kubelet/tests/fixtures.ts'
+
+beforeEach(() => onlyForOurSolution(5, "the answer of upstream's kubelet for this input"))
 
 const never = pod({ restartPolicy: 'Never' })
 
