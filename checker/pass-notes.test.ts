@@ -258,7 +258,7 @@ describe('a step that fails in the checker', () => {
   })
 
   it('is a question with both results, and earns no points', async () => {
-    const question = expect.stringMatching(/^3\.1 passed .* at home.* 23 of 26 .*oldest pod.*checker may be .* wrong/)
+    const question = expect.stringMatching(/^3\.1 passed .* at home.* 23 of 26 .*oldest pod.*may be our sandbox/)
     expect(await grade(runAtHome(), FAILED)).toMatchObject({ points: 0, questions: [question] })
   })
 

@@ -368,7 +368,7 @@ describe('a server', () => {
     const { stdout } = await runCommand(['guide', '4.2'], repositoryRoot)
     const [, answer = ''] = /For all steps of this lab: npm run guide 4\.2 (\d+)/.exec(stdout) ?? []
     const shared = await runCommand(['guide', '4.2', answer], repositoryRoot)
-    expect(shared.stdout).toMatch(/KUBECONFIG.*What the tests expect/s)
+    expect(shared.stdout).toMatch(/Use the cluster.*What the tests expect/s)
   })
 
   it('starts over without losing anything', async () => {
