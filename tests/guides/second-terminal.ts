@@ -37,7 +37,8 @@ export type SecondTerminal = Awaited<ReturnType<typeof createSecondTerminal>>
 /** On a busy machine, too. */
 export const ANSWER_WITHIN_MS = 3 * 60_000
 
-const WATCHES = /^kubectl .* (--watch|-w)( |$)|^etcdctl watch /
+/** After `kubectl exec`, a flag such as that of `nc -w` belongs to the command in the pod. */
+const WATCHES = /^kubectl (?!exec ).* (--watch|-w)( |$)|^etcdctl watch /
 const LOOKS =
   /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get|sort|for|npm run cluster -- logs) /
 /** These have no effect, and can give up too early. */
