@@ -70,7 +70,7 @@ describe('a core step', { timeout: 0 }, () => {
     prepare(undefined, 'throw new Error("no demo")')
     await run('4')
     const { stdout, exitCode } = await run('4.3')
-    expect(stdout).toMatch(/guide 4\.3 all.*finished the core of lab 4.*npm run lab 5.*--mine 4,5 .*17 other steps/s)
+    expect(stdout).toMatch(/guide 4\.3 all.*finished the core of lab 4.*npm run lab 3.*--mine 3,4 .*17 optional steps/s)
     expect(exitCode).toBe(0)
   })
 })

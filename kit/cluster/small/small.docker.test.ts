@@ -130,10 +130,13 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
     writeJsonFile(directory.stateFile, { ...before, supervisorPid: 1, controlSocket: undefined })
     const lock = join(directory.root, `.running-${before.supervisorPid}`)
     const hiddenLock = join(directory.root, 'hidden-lock')
+    // A supervisor that notices the loss of its lock would stop the components.
+    process.kill(before.supervisorPid, 'SIGSTOP')
     renameSync(lock, hiddenLock)
     onTestFinished(() => {
       renameSync(hiddenLock, lock)
       writeJsonFile(directory.stateFile, before)
+      process.kill(before.supervisorPid, 'SIGCONT')
     })
     await expect(cluster.npmScript('up', '--name', directory.name)).rejects.toThrow('Add --small')
     expect(cluster.state().components).toEqual(before.components)
