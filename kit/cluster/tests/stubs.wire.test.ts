@@ -21,6 +21,6 @@ afterAll(async () => {
 it('npm start on stubs becomes ready', async () => {
   const small = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
   const { stdout } = await run('up', '--detach', '--name', name, ...small, '--mine', 'all')
-  expect(stdout).toMatch(/Ready.*Lab 1 .*: you have written nothing for this component yet/s)
+  expect(stdout).toMatch(/Ready.*You have written nothing for these components yet/s)
   expect(stdout).not.toContain('stands in')
 })

@@ -1,4 +1,5 @@
 /** The links at the end of a page of the book or of a lab. Each names its own route first, and then the other one. */
+import { EPILOGUE } from '#course/guides/reading-path.ts'
 import { FOR_BUILDERS, IN_THE_BOOK, type Routes, waysOn } from '#course/guides/routes.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { type NamedPage, neighbours } from '../frame/page-frame.ts'
@@ -12,6 +13,8 @@ export function linksOnward({ id = '', file }: GuidePage, tour: readonly NamedPa
     : [FOR_BUILDERS, IN_THE_BOOK, readingPage]
   const way = waysOn(routes, id).find(({ label }) => label === other)
   if (!way) return neighbours(file, tour)
-  const link = `<a href="${pageOf(way.to.id)}">${escapeHtml(way.title)}</a>`
+  // Builders end with the epilogue, too, which only the book has.
+  const target = way.to.id === EPILOGUE.id ? readingPage(EPILOGUE.id) : pageOf(way.to.id)
+  const link = `<a href="${target}">${escapeHtml(way.title)}</a>`
   return `${neighbours(file, tour, own)}\n<p class="other-route">${other}: ${link}</p>`
 }
