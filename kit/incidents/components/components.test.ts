@@ -46,7 +46,7 @@ const WRONG_REPAIRS: Readonly<Record<string, WrongRepair[]>> = {
   ],
   'other-namespace': [NO_ISOLATION],
   'port-range': [['first === last ? first :', "first === last ? first : first + ':65535' ||", /outside the range/]],
-  'lost-variable': [['rule.mergeKey !== undefined && (', "field === 'containers' && (", /next release is refused/]],
+  'lost-variable': [['rule.mergeKey !== undefined && (', "field === 'containers' && (", /next release should have/]],
   'probe-timeout': [['timeoutSeconds: 1,', 'timeoutSeconds: 5,', /timeout of 5 seconds/]],
   'steps-down': [
     [

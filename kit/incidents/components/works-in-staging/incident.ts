@@ -129,11 +129,17 @@ async function check(stage: IncidentStage, details: Details): Promise<void> {
   const summary = ({ env = [], readinessProbe }: Container) =>
     `the variables ${env.map(({ name }) => name).join(', ')} and a timeout of ` +
     `${readinessProbe?.timeoutSeconds ?? 'no'} seconds`
-  for (const timeout of [7, undefined]) {
-    const manifest = JSON.stringify(release(newTag, { [variable]: 'tcp://10.0.0.8' }, timeout))
+  const changed = { [variable]: 'tcp://10.0.0.8' }
+  // The first release changes one item of a list inside a container, and the other item must stay.
+  const releases = [
+    { env: { ...details.env, ...changed }, timeout: 7 },
+    { env: changed, timeout: undefined },
+  ]
+  for (const { env, timeout } of releases) {
+    const manifest = JSON.stringify(release(newTag, env, timeout))
     await demandCommand(stage, `echo '${manifest}' | kubectl apply -f -`, 'The next release is refused')
     const stored = summary(containerOf(stage, front))
-    const wanted = `the variables ${variable} and a timeout of ${timeout ?? 1} seconds`
+    const wanted = `the variables ${Object.keys(env).join(', ')} and a timeout of ${timeout ?? 1} seconds`
     demand(stored === wanted, `The next release should have ${wanted}. The stored Deployment has ${stored}.`)
   }
 }
