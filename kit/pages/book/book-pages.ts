@@ -63,7 +63,7 @@ ${book.hasPuzzles ? `<li>${LINK_TO_PUZZLES}</li>` : ''}<li><a href="glossary.htm
 function textPage(book: Book, page: BookPage, text: string): string {
   const { opening, extensions } = partsOf(book).find((each) => each.opening.chapter === page.chapter)!
   const isExtension = extensions.includes(page)
-  const chapter = `<a href="${opening.file}">${escapeHtml(opening.title)}</a>${isExtension ? ' · Extension' : ''}`
+  const chapter = `<a href="${opening.file}">${escapeHtml(opening.title)}</a>${isExtension ? ' · Optional' : ''}`
   const invitation = /^\d/.test(page.title) ? 'Write this step' : 'Build this lab'
   const byline = `<p class="byline"><span>${readingTime([page])} to read</span>
 ${page.twin ? `<a href="${page.twin}">${invitation}</a>` : ''}
@@ -107,7 +107,7 @@ function contentsPage(book: Book): string {
 <h1>${BOOK_TITLE}</h1>
 <p>This book follows a small web shop through the components of Kubernetes. Each chapter answers one
 question. You need not know Kubernetes, and you need not write any code. It takes about ${readingTime(book.path)}
-to read, without the extensions and the chapters that are marked <i>in depth</i>.</p>
+to read, without the optional steps and the chapters that are marked <i>in depth</i>.</p>
 <p class="byline"><a class="begin" data-continue-reading href="${book.path[0]!.file}">Begin to read</a>
 ${book.appendices.map(({ file, title }) => `<a href="${file}">${escapeHtml(title)}</a>`).join('')}
 ${book.hasPuzzles ? LINK_TO_PUZZLES : ''}
