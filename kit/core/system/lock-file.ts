@@ -36,12 +36,12 @@ export function ownLockText(note = ''): string {
 export function readLock(folder: string, pid: number): LockHolder | 'stale' | 'free' {
   try {
     const { text, refreshedMs } = readLockFile(lockFileOf(folder, pid))
-    // The process that is writing an empty file will see our lock afterwards.
-    if (text === '') return isAlive(pid) ? 'free' : 'stale'
     const [command, note = '', identityText] = text.split('\0')
     const identity = parseIdentity(identityText)
-    // Both command lines are empty on a system that does not tell them.
+    // Both command lines are empty on a system that does not tell them. There, version 1.4 left an empty file.
     const runsHere = isAlive(pid) && command === commandLine(pid)
+    // Any other empty file is still being written, and its process will see our lock afterwards.
+    if (text === '' && !runsHere) return isAlive(pid) ? 'free' : 'stale'
     if (!identity) return runsHere ? { pid, note } : 'stale'
     if (isOwnPlace(identity)) return runsHere && identity.startTicks === startTicks(pid) ? { pid, note } : 'stale'
     // A Mac changes its host name with the network.
