@@ -3,7 +3,7 @@
  * @module-tag own-process
  */
 import { join } from 'node:path'
-import { describe, expect } from 'vitest'
+import { beforeEach, describe, expect } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readMutants } from '#course/mutants.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -14,6 +14,7 @@ import { type CreateCore, playScenario } from '#simulators/raft/scenario.ts'
 import { soakScenario } from '#simulators/raft/scenarios/soak.ts'
 import { seeds } from '#simulators/random.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { sample } from '#testing/sampling.ts'
 import { forgetsItsVote, sendsBeforeItsDisk } from './careless-cores.ts'
 
@@ -36,6 +37,9 @@ const FOUND_WITHIN: Readonly<Record<string, number>> = {
   'learner-counts-in-the-quorum': 60,
   'one-answer-is-enough': 120,
 }
+
+// These tests judge the soak itself. The mutants are changes of our files, and the limits were measured with our core.
+beforeEach(() => onlyForOurSolution(1, 'that certain seeds show a planted mistake'))
 
 describe('a soak', () => {
   const words = {
