@@ -157,7 +157,7 @@ steps:
     points: 20
     hours: 2
     files: [traffic-policy.ts]
-    size: { functions: 2, lines: 23 }
+    size: { functions: 2, lines: 24 }
     tests: [tests/step-5-traffic-policy.test.ts]
     hints:
       chooseEndpoints:
@@ -170,8 +170,8 @@ steps:
         recipe: >-
           `cluster` is `usableEndpoints(endpoints)` if `usesClusterEndpoints(service)`, and otherwise empty. If
           `usesLocalEndpoints(service)`, `local` is `usableEndpoints` of those with `isLocal`. For `reachable`, keep the
-          given endpoints that are in one of both lists. `anywhere` is true if `usableEndpoints(endpoints)` is not
-          empty.
+          given endpoints whose address and port are in one of both lists. `anywhere` is true if
+          `usableEndpoints(endpoints)` is not empty.
       localPolicyRules:
         question: >-
           A packet does not come back from a chain that chooses an endpoint. So in which order must you treat the three

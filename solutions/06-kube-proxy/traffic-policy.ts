@@ -50,7 +50,9 @@ export function chooseEndpoints(service: ServicePortInfo, endpoints: readonly En
   // here.
   const here = endpoints.filter(({ isLocal }) => isLocal)
   const local = usesLocalEndpoints(service) ? usableEndpoints(here) : []
-  const reachable = endpoints.filter((endpoint) => cluster.includes(endpoint) || local.includes(endpoint))
+  // By address, because `usableEndpoints` may return copies of the endpoints.
+  const chosen = new Set([...cluster, ...local].map(({ ip, port }) => `${ip}:${port}`))
+  const reachable = endpoints.filter(({ ip, port }) => chosen.has(`${ip}:${port}`))
   return { cluster, local, reachable, anywhere: usable.length > 0 || local.length > 0 }
 }
 

@@ -1,31 +1,55 @@
 /** Given code understands every result that the tests of a step accept, and not only those of our solution. */
 import { expect, it, vi } from 'vitest'
 import { reconcileGarbage } from '#controllers/garbage/collect.ts'
+import { reconcileCronJob, SCHEDULED } from '#controllers/given/cron-job/reconcile.ts'
 import { startGarbageCollector } from '#controllers/given/garbage/controller.ts'
 import { reconcileJob } from '#controllers/given/job/reconcile.ts'
 import { startNamespaceController } from '#controllers/given/namespaces/controller.ts'
 import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
 import { startReplicaSetController } from '#controllers/given/replicaset/controller.ts'
+import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
 import { BIND_COMPLETED } from '#controllers/given/volumes/claims.ts'
 import { reconcileClaim } from '#controllers/given/volumes/reconcile-claim.ts'
 import { together } from '#controllers/given/writes.ts'
 import { reconcileNamespace } from '#controllers/namespaces/reconcile.ts'
 import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
+import { podsToDelete } from '#controllers/replicaset/ranking.ts'
 import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
 import { bindingStep } from '#controllers/volumes/binding.ts'
+import { cronStep } from '#controllers/workloads/cron-job.ts'
 import { podsWanted } from '#controllers/workloads/job.ts'
-import type { Job, PersistentVolume, PersistentVolumeClaim, Stored } from '#kit/api/objects.ts'
+import { orderedStep } from '#controllers/workloads/stateful-set.ts'
+import type {
+  CronJob,
+  Job,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  StatefulSet,
+  Stored,
+} from '#kit/api/objects.ts'
 import type { Decision, Write } from '#kit/contracts/controllers.ts'
-import { NOW_MS, node, stored, template } from '../../labs/04-controllers/tests/support/objects.ts'
+import {
+  ago,
+  controlledBy,
+  NOW_MS,
+  node,
+  pod,
+  stored,
+  template,
+} from '../../labs/04-controllers/tests/support/objects.ts'
 import { DEFINITIONS, widgetDefinition } from '../apiserver/testing/definitions.ts'
 import { createPartialCluster, managerOf, read, send } from '../partial-cluster.ts'
 
 vi.mock('#controllers/garbage/collect.ts', { spy: true })
 vi.mock('#controllers/namespaces/reconcile.ts', { spy: true })
 vi.mock('#controllers/nodes/taints.ts', { spy: true })
+vi.mock('#controllers/replicaset/ranking.ts', { spy: true })
 vi.mock('#controllers/replicaset/reconcile.ts', { spy: true })
 vi.mock('#controllers/volumes/binding.ts', { spy: true })
+vi.mock('#controllers/workloads/cron-job.ts', { spy: true })
 vi.mock('#controllers/workloads/job.ts', { spy: true })
+vi.mock('#controllers/workloads/stateful-set.ts', { spy: true })
 
 /** From now on, the function's decisions are changed on their way to its caller. */
 function changeDecisions<World>(decide: (world: World) => Decision, change: (decision: Decision) => Decision): void {
@@ -124,4 +148,37 @@ it('a claim and a volume that name each other get the annotation, and stay bound
   expect(actionsWith({})).toMatchObject([{ object: { metadata: { annotations } } }])
   vi.mocked(bindingStep).mockReturnValue({ phase: 'Lost' })
   expect(actionsWith(annotations)).toMatchObject([{ object: { status: { phase: 'Bound' } } }])
+})
+
+it('a broken surplus pod of a StatefulSet waits for a lower broken one, even if the step names a copy of it', () => {
+  const spec = { replicas: 0, selector: { matchLabels: { app: 'web' } }, template: template() }
+  const set = stored('StatefulSet', 'web', { spec }) as unknown as Stored<StatefulSet>
+  const metadata = controlledBy(set)
+  const highest = pod('web-1', { metadata })
+  const deletionsBeside = (lower: Stored<Pod>) => {
+    vi.mocked(orderedStep).mockReturnValueOnce({ create: [], delete: [{ ...highest }] })
+    const { actions } = reconcileStatefulSet({ set, pods: [lower, highest], claims: [], revisions: [], nowMs: NOW_MS })
+    return actions.filter((action) => action.do === 'delete')
+  }
+  expect(deletionsBeside(pod('web-0', { metadata, readyFor: 60 }))).toMatchObject([{ name: 'web-1' }])
+  expect(deletionsBeside(pod('web-0', { metadata }))).toEqual([])
+})
+
+it('a replaced Job leaves the status of its CronJob, even if the step names a copy of it', () => {
+  const spec = { schedule: '* * * * *', concurrencyPolicy: 'Replace', jobTemplate: {} }
+  const cronJob = stored('CronJob', 'backup', { spec }) as Stored<CronJob>
+  const job = stored('Job', 'backup-1', {}, { annotations: { [SCHEDULED]: ago(600) } }) as Stored<Job>
+  vi.mocked(cronStep).mockReturnValueOnce({ replace: [{ ...job }], create: 'backup-2' })
+  const write = reconcileCronJob({ cronJob, jobs: [job], nowMs: NOW_MS }).actions.at(-1)
+  expect(write).toMatchObject({ subresource: 'status' })
+  expect(write).not.toHaveProperty('object.status.active.0')
+})
+
+it('a Job does not count a pod that it deletes as active, even if the ranking has a copy of it', () => {
+  const spec = { parallelism: 1, selector: { matchLabels: { app: 'web' } }, template: template() }
+  const job = stored('Job', 'work', { spec }) as Stored<Job>
+  const pods = ['a', 'b'].map((name) => pod(name, { metadata: controlledBy(job) }))
+  vi.mocked(podsToDelete).mockReturnValueOnce([{ ...pods[0]! }])
+  const { actions } = reconcileJob({ job, pods, backoffMs: 0, nowMs: NOW_MS })
+  expect(actions.find((action) => action.do === 'update')).toMatchObject({ object: { status: { active: 1 } } })
 })

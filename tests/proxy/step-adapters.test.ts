@@ -3,6 +3,7 @@ import { expect, it, vi } from 'vitest'
 import type { EndpointSlice, Stored } from '#kit/api/objects.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { NO_RULES } from '#kit/contracts/proxy-rules.ts'
+import { usableEndpoints } from '#proxy/endpoints.ts'
 import { CHAINS_AT_ONCE, textsBetween } from '#proxy/given/changed-rules.ts'
 import { endpointsOfSlices } from '#proxy/given/dns/zone.ts'
 import { KernelIpvs } from '#proxy/given/ipvs/kernel-ipvs.ts'
@@ -10,8 +11,10 @@ import { chosenEndpoints } from '#proxy/given/rules.ts'
 import { ipvsChanges } from '#proxy/ipvs.ts'
 import { changesBetween } from '#proxy/minimal-update.ts'
 import { chooseEndpoints } from '#proxy/traffic-policy.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { endpoint, servicePort } from '../../labs/06-kube-proxy/tests/fixtures.ts'
 
+vi.mock('#proxy/endpoints.ts', { spy: true })
 vi.mock('#proxy/ipvs.ts', { spy: true })
 vi.mock('#proxy/minimal-update.ts', { spy: true })
 vi.mock('#proxy/traffic-policy.ts', { spy: true })
@@ -22,6 +25,14 @@ it('topology hints keep an endpoint reachable if the chosen lists have copies of
   vi.mocked(chooseEndpoints).mockReturnValueOnce({ cluster: [near, far], local: [], reachable, anywhere: true })
   const service = { ...servicePort(), nodePort: 30_080, externalPolicyLocal: true }
   expect(chosenEndpoints(service, [near, far], new Set([near.ip])).reachable).toEqual([near])
+})
+
+it('our step 6.5 can stand in beside a step 6.1 that returns copies of the endpoints', () => {
+  onlyForOurSolution(6, "that it works with somebody else's step 6.1")
+  const only = endpoint('10.244.2.7')
+  vi.mocked(usableEndpoints).mockReturnValueOnce([{ ...only }])
+  const service = { ...servicePort(), nodePort: 30_080, externalPolicyLocal: true }
+  expect(chosenEndpoints(service, [only], undefined).reachable).toEqual([only])
 })
 
 it('chains that an earlier group has created are present when they are filled', () => {

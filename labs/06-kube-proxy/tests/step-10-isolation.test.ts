@@ -232,7 +232,7 @@ describe('what a pod may do', () => {
     'is limited to ports',
     {
       scenario: 'The port `http` is 9000 at db, and 8080 at the other pods. No pod has a port `admin`.',
-      rule: 'A rule allows its peers only at its own ports. A named port is a port of the pod that is connected to.',
+      rule: 'A rule allows its peers only at its own ports. A named port is a port of the pod that is connected to. For egress, it stands for each number that any pod has under that name.',
       source,
     },
     () => {

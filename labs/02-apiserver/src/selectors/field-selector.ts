@@ -22,7 +22,7 @@ export interface FieldRequirement {
 /**
  * The requirements of a selector. `splitTerms` cuts the text at the commas. Each term is `field=value`, `field==value`
  * or `field!=value`. A client can ask for any value, also for "". It writes a backslash before each comma, equals sign
- * and backslash in it: `a=b\,c` has the value `b,c`.
+ * and backslash in it: `a=b\,c` has the value `b,c`. The requirements keep the order of the text.
  *
  * For a term without an operator, throw a 400 (`badRequest`): "invalid selector: '<text>'; can't understand '<term>'".
  * Kubernetes refuses `a=b=c`, too. You may refuse it, or read its value as `b=c`.

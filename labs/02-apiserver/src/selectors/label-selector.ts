@@ -29,7 +29,8 @@ export interface LabelRequirement {
 }
 
 /**
- * The requirements of a selector. An empty text has none. `tokenize` cuts the text into tokens.
+ * The requirements of a selector, in the order of the text. An empty text has none. `tokenize` cuts the text into
+ * tokens.
  *
  * Commas stand only between requirements. Throw a 400 (`unexpected`) for a string that is not a valid selector: if a
  * part of it were ignored, `kubectl delete` would select too many objects. For `a=b c`, the error is

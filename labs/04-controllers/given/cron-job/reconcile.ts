@@ -46,6 +46,9 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
   )
   const dueMs = latestOf(schedule, lastMs, nowMs, spec.startingDeadlineSeconds)
   const step = cronStep(cronJob, active, dueMs === undefined ? undefined : freeMinute(dueMs, own))
+  // By name, because `cronStep` may return copies of the Jobs.
+  const replaced = new Set(step.replace.map((job) => job.metadata.name))
+  const remaining = active.filter((job) => !replaced.has(job.metadata.name))
   const nextMs = nextOf(schedule, lastMs, nowMs)
   return {
     actions: [
@@ -54,11 +57,7 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
       ...(step.isForbidden ? [note(cronJob, 'Normal', 'JobAlreadyActive', ALREADY_ACTIVE)] : []),
       ...oldJobs(spec, own).map((job) => remove(cronJob, job)),
       ...notes,
-      ...updateStatus(
-        cronJob,
-        own,
-        active.filter((job) => !step.replace.includes(job)),
-      ),
+      ...updateStatus(cronJob, own, remaining),
     ],
     ...(nextMs !== undefined && !spec.suspend && { requeueAfterMs: nextMs - nowMs + LATE_MS }),
   }

@@ -61,7 +61,9 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
   const needed = active.filter((pod) => !surplus.includes(pod))
   const tooMany = Math.max(0, Math.min(needed.length - counts.active, MAX_AT_ONCE))
   const excess = [...surplus, ...podsToDelete(needed, tooMany)]
-  const remaining = active.filter((pod) => !excess.includes(pod))
+  // By name, because `podsToDelete` may return copies of the pods.
+  const leaving = new Set(excess.map((pod) => pod.metadata.name))
+  const remaining = active.filter((pod) => !leaving.has(pod.metadata.name))
 
   // If the Job fails, each pod that has not succeeded counts as failed from now on.
   const conditions = end ? withCondition(job.status?.conditions ?? [], end, nowMs) : suspension(job, nowMs)

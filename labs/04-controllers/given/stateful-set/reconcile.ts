@@ -123,7 +123,8 @@ function isWanted({ spec }: StatefulSet, ordinal: number): boolean {
  * Source: `stateful_set_control.go` (processCondemned).
  */
 function mayLeave(set: StatefulSet, members: readonly Member[], pod: Stored<Pod>): boolean {
-  const leaving = members.find((member) => member.pod === pod)
+  // By name, because `orderedStep` may return copies of the pods.
+  const leaving = members.find((member) => member.pod.metadata.name === pod.metadata.name)
   if (!leaving || leaving.isAvailable || isWanted(set, leaving.ordinal)) return true
   if (set.spec?.podManagementPolicy === 'Parallel') return true
   const isHealthy = ({ pod: { status, metadata }, pod }: Member) =>
