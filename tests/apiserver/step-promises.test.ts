@@ -6,9 +6,10 @@ import { bindingHolds } from '#apiserver/auth/token-claims.ts'
 import { chargeAll } from '#apiserver/counting/quotas.ts'
 import { pruned } from '#apiserver/custom-resources/defaults-and-pruning.ts'
 import { createAccountTokens, TokenHolders } from '#apiserver/given/auth/account-tokens.ts'
-import { decodeCustom } from '#apiserver/given/extensions/custom-resources/schema-rules.ts'
+import { decodeCustom, inSchema } from '#apiserver/given/extensions/custom-resources/schema-rules.ts'
 import { applyPatch, STRATEGIC_PATCH } from '#apiserver/given/patch/apply-patch.ts'
 import { appliedObject } from '#apiserver/managed-fields/apply.ts'
+import { updatedMetadata } from '#apiserver/metadata.ts'
 import { strategicMerge } from '#apiserver/patch/strategic-merge.ts'
 import { withOffset } from '#apiserver/services/free-offset.ts'
 import { withScale } from '#apiserver/subresources/scale.ts'
@@ -24,6 +25,7 @@ vi.mock('#apiserver/auth/token-claims.ts', { spy: true })
 vi.mock('#apiserver/counting/quotas.ts', { spy: true })
 vi.mock('#apiserver/custom-resources/defaults-and-pruning.ts', { spy: true })
 vi.mock('#apiserver/managed-fields/apply.ts', { spy: true })
+vi.mock('#apiserver/metadata.ts', { spy: true })
 vi.mock('#apiserver/patch/strategic-merge.ts', { spy: true })
 vi.mock('#apiserver/services/free-offset.ts', { spy: true })
 vi.mock('#apiserver/subresources/scale.ts', { spy: true })
@@ -50,6 +52,13 @@ afterEach(() => {
 
 const createService = (name: string) =>
   handler.send('POST', `${CORE}/services`, { metadata: { name }, spec: { ports: [{ port: 80 }] } })
+
+it('an unchanged object gets no new version, even if step 2.2 reorders its fields and leaves one undefined', async () => {
+  const { object } = await handler.send('POST', `${CORE}/configmaps`, { metadata: { name: 'a' } })
+  const reordered = Object.fromEntries(Object.entries(object.metadata!).reverse())
+  vi.mocked(updatedMetadata).mockImplementation(() => ({ ...reordered, generation: undefined }))
+  expect((await handler.send('PUT', `${CORE}/configmaps/a`, object)).object).toEqual(object)
+})
 
 it('step 2.3 need not remove the Endpoints of a deleted Service if their controller was faster', async () => {
   await createService('web')
@@ -89,6 +98,12 @@ it('step 2.10 gets an object with replicas, also for a custom resource without a
   await handler.send('PUT', `${WIDGETS}/a/scale`, { metadata: { name: 'a' }, spec: { replicas: 2 } })
   expect(vi.mocked(withScale).mock.lastCall?.[0].spec).toHaveProperty('replicas')
   expect((await handler.send('GET', `${WIDGETS}/a`)).object.spec).toEqual({ size: 2 })
+})
+
+it('system:authenticated is the last group of a user, wherever step 2.11 puts it', async () => {
+  vi.mocked(authenticate).mockReturnValueOnce({ name: 'ann', groups: ['system:authenticated', 'b', 'a'] })
+  const { groups } = await new TokenHolders(new Map(), undefined).userOf({ bearerToken: 'secret' })
+  expect(groups).toEqual(['b', 'a', 'system:authenticated'])
 })
 
 describe('the token of a pod', () => {
@@ -222,4 +237,10 @@ it('step 2.17 gets a schema for the items of a list in a field that may hold any
   expect(decodeCustom({ routes }, { type: 'object', properties: { routes: ANY_JSON } }).object).toEqual({ routes })
   const [, schema] = vi.mocked(pruned).mock.lastCall!
   expect(schema.properties?.routes?.items?.items).toMatchObject(ANY_JSON)
+})
+
+it('a stored object that fits its schema stays the same, even if step 2.17 returns a copy in another order', () => {
+  const object = { spec: { size: 1, color: 'red' } }
+  vi.mocked(pruned).mockReturnValueOnce({ spec: { color: 'red', size: 1 } })
+  expect(inSchema(object, { type: 'object', properties: { spec: ANY_JSON } })).toBe(object)
 })

@@ -8,6 +8,7 @@ import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/
 import { nextPodRange } from '#controllers/given/nodes/ipam.ts'
 import type { EndpointSlice, Endpoints, Pod, Service, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const meta = (name: string, labels = {}) => ({
   name,
@@ -45,8 +46,9 @@ function created(actions: readonly Action[]): string[] {
 it('a Service has slices for each of its families, with the pods that have an address there', () => {
   const slicesFor = (...families: string[]) =>
     created(reconcileEndpointSlices({ service: serviceWith(...families), pods, slices: [] }).actions)
-  expect(slicesFor('IPv4', 'IPv6')).toEqual(['IPv4 10.244.0.5 10.244.0.6', 'IPv6 fd00:10:244::5'])
   expect(slicesFor('IPv6')).toEqual(['IPv6 fd00:10:244::5'])
+  onlyForOurSolution(4, 'an order of the endpoints in a slice')
+  expect(slicesFor('IPv4', 'IPv6')).toEqual(['IPv4 10.244.0.5 10.244.0.6', 'IPv6 fd00:10:244::5'])
 })
 
 it('slices of a family that the Service has given up are deleted', () => {

@@ -96,15 +96,18 @@ it('the second of two failed nodes gets NoExecute ten seconds after the first', 
 
 it('a node that waits for its eviction gets no new pods, and one that is evicted stays so', () => {
   const unreachable = { key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }
-  const taintsOf = (taints: Taint[]) => {
+  const actionsWith = (taints: Taint[]) => {
     const node = { ...nodeOf('n', 'Unknown'), spec: { taints } }
     const world = { node, lease: undefined, pods: [], heartbeat: undefined, noneReady: false, mayEvict: () => false }
-    return JSON.stringify(reconcileNode({ ...world, nowMs: 0, graceMs: 50_000 }).actions)
+    return reconcileNode({ ...world, nowMs: 0, graceMs: 50_000 }).actions
   }
-  expect(taintsOf([])).toContain('NoSchedule')
-  expect(taintsOf([unreachable])).toBe('[]')
+  const patchWith = (taint: Taint) => ({
+    patch: { spec: { taints: expect.arrayContaining([expect.objectContaining(taint)]) } },
+  })
+  expect(actionsWith([])).toMatchObject([patchWith(unreachable)])
+  expect(actionsWith([unreachable])).toEqual([])
   const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoExecute' }
-  expect(taintsOf([unreachable, notReady])).toContain('"key":"node.kubernetes.io/unreachable","effect":"NoExecute"')
+  expect(actionsWith([unreachable, notReady])).toMatchObject([patchWith({ ...unreachable, effect: 'NoExecute' })])
 })
 
 it('ranges are of the size that was asked for, inside that of the cluster, until none is left', () => {

@@ -5,6 +5,7 @@ import { reconcileCronJob, SCHEDULED } from '#controllers/given/cron-job/reconci
 import { startGarbageCollector } from '#controllers/given/garbage/controller.ts'
 import { reconcileJob } from '#controllers/given/job/reconcile.ts'
 import { startNamespaceController } from '#controllers/given/namespaces/controller.ts'
+import { startTaintEvictionController } from '#controllers/given/nodes/controllers.ts'
 import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
 import { startReplicaSetController } from '#controllers/given/replicaset/controller.ts'
 import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
@@ -39,7 +40,7 @@ import {
   template,
 } from '../../labs/04-controllers/tests/support/objects.ts'
 import { DEFINITIONS, widgetDefinition } from '../apiserver/testing/definitions.ts'
-import { createPartialCluster, managerOf, read, send } from '../partial-cluster.ts'
+import { addNode, createPartialCluster, managerOf, read, send } from '../partial-cluster.ts'
 
 vi.mock('#controllers/garbage/collect.ts', { spy: true })
 vi.mock('#controllers/namespaces/reconcile.ts', { spy: true })
@@ -126,6 +127,25 @@ it('copies of its taints cause no write to a node that waits for its turn to be 
     graceMs: 40_000,
   })
   expect(actions).toEqual([])
+})
+
+it('a toleration does not begin again if a taint is written with its fields in another order', async () => {
+  const cluster = await createPartialCluster({ taints: managerOf({ eviction: startTaintEvictionController }) })
+  await addNode(cluster, { metadata: { name: 'n1' }, spec: { taints: [{ key: 'repair', effect: 'NoExecute' }] } })
+  const pods = '/api/v1/namespaces/default/pods'
+  const tolerations = [{ key: 'repair', effect: 'NoExecute', tolerationSeconds: 60 }]
+  const spec = { ...template().spec, nodeName: 'n1', tolerations }
+  await cluster.run(1_000)
+  await send(cluster, 'POST', pods, { metadata: { name: 'web' }, spec })
+  await cluster.run(50_000)
+  const taints = [
+    { effect: 'NoExecute', key: 'repair' },
+    { effect: 'NoSchedule', key: UNREACHABLE },
+  ]
+  await send(cluster, 'PATCH', '/api/v1/nodes/n1', { spec: { taints } })
+  expect(await read(cluster, `${pods}/web`)).not.toHaveProperty('metadata.deletionTimestamp')
+  await cluster.run(15_000)
+  expect(await read(cluster, `${pods}/web`)).toHaveProperty('metadata.deletionTimestamp')
 })
 
 it('a Job with more successes than completions ends, even if it wants fewer than 0 pods', () => {

@@ -3,7 +3,8 @@
  * exist.
  */
 export function isSameJson(a: unknown, b: unknown): boolean {
-  if (!isComposite(a) || !isComposite(b)) return a === b
+  if (a === b) return true
+  if (!isComposite(a) || !isComposite(b)) return false
   if (Array.isArray(a) !== Array.isArray(b)) return false
   const left = new Map(Object.entries(a))
   const right = new Map(Object.entries(b))

@@ -4,7 +4,7 @@
  * Source: kubernetes `pkg/serviceaccount/jwt.go` (JWTTokenAuthenticator), `pkg/controller/serviceaccount/tokengetter.go`.
  */
 import { TOKEN_SECONDS } from '#apiserver/admission/service-account.ts'
-import { authenticate, type TokenTable } from '#apiserver/auth/authenticate.ts'
+import { AUTHENTICATED_GROUP, authenticate, type TokenTable } from '#apiserver/auth/authenticate.ts'
 import {
   acceptedAudiences,
   bindingHolds,
@@ -203,7 +203,7 @@ export class TokenHolders {
     if (credentials.proxied) return authenticated(credentials.proxied)
     const holder = await this.#accountOf(credentials)
     if (holder) return authenticated(holder.user)
-    const user = authenticate(credentials, this.#table)
+    const user = userInOrder(credentials, this.#table)
     const { commonName, fingerprint } = credentials.certificate ?? {}
     if (!commonName || !fingerprint) return user
     // The id of the certificate. A user may have several, and one of them may be stolen.
@@ -216,7 +216,7 @@ export class TokenHolders {
    * @param audiences none: the server's own
    */
   async holderOf(token: string, audiences: readonly string[]): Promise<TokenHolder | undefined> {
-    if (this.#table.has(token)) return { user: authenticate({ bearerToken: token }, this.#table), audiences }
+    if (this.#table.has(token)) return { user: userInOrder({ bearerToken: token }, this.#table), audiences }
     const holder = await this.#accounts?.holderOf(token, audiences)
     return holder && { ...holder, user: authenticated(holder.user) }
   }
@@ -233,6 +233,13 @@ export class TokenHolders {
  * uids and groups, so the user's `extra` is kept here.
  */
 function authenticated(user: UserInfo): UserInfo {
-  const { groups } = authenticate({ bearerToken: 'known' }, new Map([['known', user]]))
+  const { groups } = userInOrder({ bearerToken: 'known' }, new Map([['known', user]]))
   return { ...user, groups }
+}
+
+/** Step 2.11 may put `AUTHENTICATED_GROUP` anywhere, but clients and webhooks see it last, as with upstream. */
+function userInOrder(credentials: Credentials, tokens: TokenTable): UserInfo {
+  const user = authenticate(credentials, tokens)
+  if (!user.groups.includes(AUTHENTICATED_GROUP)) return user
+  return { ...user, groups: [...user.groups.filter((group) => group !== AUTHENTICATED_GROUP), AUTHENTICATED_GROUP] }
 }

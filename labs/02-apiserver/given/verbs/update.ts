@@ -12,6 +12,7 @@ import { updatedMetadata } from '#apiserver/metadata.ts'
 import { atRevision, type UpdateOutcome } from '#apiserver/storage/object-store.ts'
 import { validateMetadata, validateMetadataUpdate } from '#apiserver/validation/metadata.ts'
 import type { ApiObject, ObjectMeta, Stored } from '#kit/api/objects.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
@@ -127,8 +128,9 @@ export async function updateObject(
     isCharged = true
     attempt.removes = isReadyToBeRemoved(draft, row.otherFinalizers?.(draft) ?? [])
     if (attempt.removes) return { remove: true }
-    // Another order of fields is no change. Most updates are about the status, and found out there.
-    if (isDeepStrictEqual(draft.status, current.status) && isDeepStrictEqual(draft, current)) return { put: current }
+    // The steps may return fields in another order, or as undefined, which is no change. Most updates are about the
+    // status, so it is compared first.
+    if (isSameJson(draft.status, current.status) && isSameJson(draft, current)) return { put: current }
     return { put: draft, lease: row.ttlSeconds ? await context.leases.leaseFor(row.ttlSeconds) : undefined }
   }
 

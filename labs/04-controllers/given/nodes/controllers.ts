@@ -1,7 +1,8 @@
 /** The shells around `reconcileNode` and `reconcileEviction`. */
 
 import { type Heartbeat, nodeCondition } from '#controllers/nodes/heartbeat.ts'
-import { type Node, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
+import { type Node, objectKey, type Pod, type Stored, type Taint } from '#kit/api/objects.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { Timer } from '#kit/contracts/clock.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { note } from '../writes.ts'
@@ -101,7 +102,7 @@ export function startNodeLifecycleController(context: ControllerContext, options
 export function startTaintEvictionController(context: ControllerContext): Controller {
   const [nodes, pods] = context.informers.all('nodes', 'pods')
   /** Pod → the taints it was seen under, when first, and whether they will evict it. */
-  const seen = new Map<string, { taints: string; sinceMs: number; isDue: boolean }>()
+  const seen = new Map<string, { taints: Taint[]; sinceMs: number; isDue: boolean }>()
 
   const controller = createController(context, 'taint-eviction-controller', [nodes, pods], async (key) => {
     const pod = pods.get(key)
@@ -109,12 +110,13 @@ export function startTaintEvictionController(context: ControllerContext): Contro
     seen.delete(key)
     if (!pod) return undefined
     const node = nodes.get(pod.spec?.nodeName ?? '')
-    const taints = JSON.stringify((node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute'))
+    const taints = (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
     const nowMs = context.clock.now()
-    const sinceMs = before?.taints === taints ? before.sinceMs : nowMs
+    // By content, because `wantedTaints` may write the fields of the same taints in another order.
+    const sinceMs = before && isSameJson(before.taints, taints) ? before.sinceMs : nowMs
     const { actions, requeueAfterMs } = reconcileEviction({ pod, node, seenMs: sinceMs, nowMs })
     const isDue = requeueAfterMs !== undefined
-    if (taints !== '[]') seen.set(key, { taints, sinceMs, isDue })
+    if (taints.length > 0) seen.set(key, { taints, sinceMs, isDue })
     const isCancelled = before?.isDue && !isDue && actions.length === 0 && !pod.metadata.deletionTimestamp
     return {
       actions: isCancelled

@@ -8,6 +8,7 @@ import { pruned, withDefaults } from '#apiserver/custom-resources/defaults-and-p
 import { isMap } from '#apiserver/patch/merge-patch.ts'
 import { validateMetadata } from '#apiserver/validation/metadata.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
@@ -34,7 +35,8 @@ export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
  */
 export function inSchema<T extends ApiObject>(object: T, schema: Schema | undefined): T {
   const current = schema && (withDefaults(pruned(object, pruningSchemaOf(schema), []), schema) as T)
-  return !current || current === object ? object : { ...current, metadata: object.metadata }
+  // By content, because step 2.17 may return a copy in another order, which a write would store as a new version.
+  return !current || isSameJson(current, object) ? object : { ...current, metadata: object.metadata }
 }
 
 const pruningSchemas = new WeakMap<Schema, Schema>()
