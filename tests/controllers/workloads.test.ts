@@ -315,7 +315,10 @@ describe('a StatefulSet', () => {
       ['s-1', 's-0'],
     ],
   ])('scales down: %s', (_what, spec, readiness, names) => {
-    expect(deleted(spec, readiness)).toEqual(names)
+    const leaving = deleted(spec, readiness)
+    expect(leaving.toSorted()).toEqual(names.toSorted())
+    if (names.length > 1) onlyForOurSolution(4, 'an order of the pods that leave together')
+    expect(leaving).toEqual(names)
   })
 
   it('leaves a claim alone that its predecessor controls, and goes on', async () => {

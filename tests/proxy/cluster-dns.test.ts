@@ -9,6 +9,7 @@ import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { startDnsServer } from '#proxy/given/dns/dns-server.ts'
 import { askNameservers, messagesOf, withLength } from '#proxy/given/dns/name-servers.ts'
 import { serviceRecords, Zone } from '#proxy/given/dns/zone.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const metadata = { namespace: 'shop', name: 'web' }
 const ports = [{ name: 'http', port: 80 }, { port: 443 }]
@@ -53,10 +54,11 @@ describe('a name of the cluster', () => {
   })
 
   it('of a headless Service gives all ready endpoints, and each has its own name, too', () => {
-    expect(look('db.shop.svc.cluster.local')).toEqual(['10.244.1.2', '10.244.2.3'])
     expect(look('db-0.db.shop.svc.cluster.local')).toEqual(['10.244.1.2'])
     expect(look('10-244-2-3.db.shop.svc.cluster.local')).toEqual(['10.244.2.3'])
     expect(look('db-2.db.shop.svc.cluster.local')).toBe('no such name')
+    onlyForOurSolution(6, 'an order of the records in an answer')
+    expect(look('db.shop.svc.cluster.local')).toEqual(['10.244.1.2', '10.244.2.3'])
   })
 
   it('of a port gives its number and its host (SRV)', () => {
