@@ -6,9 +6,18 @@ export function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (!isComposite(a) || !isComposite(b)) return false
   if (Array.isArray(a) !== Array.isArray(b)) return false
-  const left = new Map(Object.entries(a))
-  const right = new Map(Object.entries(b))
-  return [...new Set([...left.keys(), ...right.keys()])].every((key) => isSameJson(left.get(key), right.get(key)))
+  if (Array.isArray(a) && Array.isArray(b)) {
+    return a.length === b.length && a.every((item, index) => isSameJson(item, b[index]))
+  }
+  return (
+    Object.keys(a).every((key) => isSameJson(ownField(a, key), ownField(b, key))) &&
+    Object.keys(b).every((key) => Object.hasOwn(a, key) || ownField(b, key) === undefined)
+  )
+}
+
+/** A field may have a name that every object inherits, such as "constructor". */
+function ownField(object: object, key: string): unknown {
+  return Object.hasOwn(object, key) ? (object as Record<string, unknown>)[key] : undefined
 }
 
 function isComposite(value: unknown): value is object {
