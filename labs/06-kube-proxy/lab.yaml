@@ -170,7 +170,7 @@ steps:
         recipe: >-
           `cluster` is `usableEndpoints(endpoints)` if `usesClusterEndpoints(service)`, and otherwise empty. If
           `usesLocalEndpoints(service)`, `local` is `usableEndpoints` of those with `isLocal`. For `reachable`, keep the
-          given endpoints whose address and port are in one of both lists. `anywhere` is true if
+          given endpoints whose address and port are in either list. `anywhere` is true if
           `usableEndpoints(endpoints)` is not empty.
       localPolicyRules:
         question: >-

@@ -47,6 +47,8 @@ it('a Service has slices for each of its families, with the pods that have an ad
   const slicesFor = (...families: string[]) =>
     created(reconcileEndpointSlices({ service: serviceWith(...families), pods, slices: [] }).actions)
   expect(slicesFor('IPv6')).toEqual(['IPv6 fd00:10:244::5'])
+  const inAnyOrder = expect.toBeOneOf(['IPv4 10.244.0.5 10.244.0.6', 'IPv4 10.244.0.6 10.244.0.5'])
+  expect(slicesFor('IPv4', 'IPv6')).toEqual([inAnyOrder, 'IPv6 fd00:10:244::5'])
   onlyForOurSolution(4, 'an order of the endpoints in a slice')
   expect(slicesFor('IPv4', 'IPv6')).toEqual(['IPv4 10.244.0.5 10.244.0.6', 'IPv6 fd00:10:244::5'])
 })

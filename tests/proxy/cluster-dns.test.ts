@@ -57,6 +57,7 @@ describe('a name of the cluster', () => {
     expect(look('db-0.db.shop.svc.cluster.local')).toEqual(['10.244.1.2'])
     expect(look('10-244-2-3.db.shop.svc.cluster.local')).toEqual(['10.244.2.3'])
     expect(look('db-2.db.shop.svc.cluster.local')).toBe('no such name')
+    expect([...look('db.shop.svc.cluster.local')].sort()).toEqual(['10.244.1.2', '10.244.2.3'])
     onlyForOurSolution(6, 'an order of the records in an answer')
     expect(look('db.shop.svc.cluster.local')).toEqual(['10.244.1.2', '10.244.2.3'])
   })
