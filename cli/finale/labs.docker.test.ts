@@ -79,7 +79,7 @@ describeWith(['docker'], 'the finale of the labs', () => {
     expect(output).toContain(`${ran.length} of your ${written.length} functions ran`)
     expect(output).toMatch(/npm run guide epilogue.*optional steps/s)
     const page = readdirSync(root).find((file) => file.startsWith('journey-'))!
-    expect(readFileSync(join(root, page), 'utf8')).toContain('your code')
+    expect(readFileSync(join(root, page), 'utf8')).toContain('>your code</strong>')
   })
 
   it('names nothing of ours if only a first task is written', { timeout: 0 }, async () => {

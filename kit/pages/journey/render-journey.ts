@@ -6,6 +6,10 @@ import { recordJourney } from './record-journey.ts'
 import { type Step, type Story, TOTAL } from './story.ts'
 import { duration } from './words.ts'
 
+/** A trace knows only which component has done a step, and not which function. */
+const ABOUT_THE_MARK =
+  '<p>A step has the mark <em>your code</em> if its component ran with your functions. We supply the others.</p>'
+
 /** @param pod "default/web-1" */
 export function renderJourney(pod: string, story: Story): string {
   const { steps, startNs, endNs } = story
@@ -23,6 +27,7 @@ ${step.text ? `<p>${escapeHtml(step.text)}</p>` : ''}${tableOf(step)}</div></li>
   const [day, time] = new Date(Number(startNs / 1_000_000n)).toISOString().split(/[T.]/)
   const html = `<p>From the first request to the last rule it took ${duration(total)}. All times were measured
 in the running components, on ${day} at ${time} UTC.</p>
+${steps.some(({ byLearner }) => byLearner) ? ABOUT_THE_MARK : ''}
 <ol id="steps" class="story">
 ${items.join('\n')}
 </ol>`

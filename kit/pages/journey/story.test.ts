@@ -130,7 +130,8 @@ describe('the journey of a pod', () => {
   it('is a page that needs no network, and in which names stay text', () => {
     const page = renderJourney('default/<img src=x onerror=alert(1)>', story)
     expect(page).toContain('&lt;img src=x')
-    expect(page).toContain('your code')
+    expect(page).toContain('>your code</strong>')
+    expect(page).toContain('if its component ran with your functions')
     expect(page.replaceAll('http://www.w3.org/2000/svg', '')).not.toMatch(/https?:\/\/|<link|src="|<img/)
   })
 
