@@ -97,6 +97,21 @@ it.each([
   expect(times).toEqual(times.toSorted((a, b) => b - a))
 })
 
+it('an init container that has succeeded does not wait, although its start had answered with an error', () => {
+  const status = generatePodStatus({
+    pod: pod({ initContainers: [migrate] }),
+    runtime: runtime(attempt('main'), ended('migrate', 0)),
+    waiting: { migrate: { reason: 'RunContainerError', message: 'The engine did not answer in time.' } },
+    probes: {},
+    runtimeName: 'docker',
+    hostIp: '10.0.0.1',
+    judgeResize: () => 'Fits',
+    nowMs: NOW,
+    isTerminal: false,
+  })
+  expect(status.initContainerStatuses).toMatchObject([{ ready: true, state: { terminated: { exitCode: 0 } } }])
+})
+
 it.each([
   ['has been removed', reported('migrate', succeededAt(NOW)), []],
   ['has been removed, but not its earlier failure', reported('migrate', succeededAt(NOW), 1), [ended('migrate', 1)]],

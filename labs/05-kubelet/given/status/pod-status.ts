@@ -40,8 +40,11 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     const { conditions } = pod.status ?? {}
     return { phase: 'Failed', reason: end.reason, message: end.message, conditions, startTime, qosClass: qos }
   }
-  const statuses = withSidecarStatuses(containerStatuses(input), input)
   const succeeded = passedInitContainers(pod, runtime).filter((container) => !isSidecar(container))
+  // `containerStatus` tests an old reason with `shouldRestart`, which does not know that an init container is done.
+  const waiting = { ...input.waiting }
+  for (const { name } of succeeded) delete waiting[name]
+  const statuses = withSidecarStatuses(containerStatuses({ ...input, waiting }), input)
   statuses.initContainers = statuses.initContainers.map((status) =>
     succeeded.some(({ name }) => name === status.name) ? withPastSuccess(status, pod) : status,
   )
