@@ -79,6 +79,12 @@ describe('a Deployment', () => {
     })
   })
 
+  it('asks for no negative size, although rounding may leave the step with one', () => {
+    vi.mocked(scalingStep).mockReturnValueOnce({ scaleTo: { old: -1 } })
+    const replicaSets = [owned('old', 1, 1, { 'deployment.kubernetes.io/desired-replicas': '3' })]
+    expect(written(web, replicaSets)).toMatchObject([{ spec: { replicas: 0 } }])
+  })
+
   it('is scaled up from 0 while it is paused, but with Recreate only after its pods have ended', () => {
     const paused = (type: string) => deployment({ replicas: 4, paused: true, strategy: { type } })
     const empty = [owned('old', 0, 0)]

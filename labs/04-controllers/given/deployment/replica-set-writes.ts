@@ -57,7 +57,8 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
   return allReplicaSets(rollout).flatMap((replicaSet): Action[] => {
     const { name } = replicaSet.metadata
     const isNew = replicaSet === rollout.newReplicaSet
-    const size = scaleTo[name]
+    // The tests of `proportionalSizes` accept a rounding that ends below 0, and the API server would refuse that size.
+    const size = scaleTo[name] === undefined ? undefined : Math.max(0, scaleTo[name])
     const annotations = {
       ...(isNew ? annotationsOfNew(rollout) : replicaSet.metadata.annotations),
       ...(size !== undefined && sizeAnnotations(deployment)),

@@ -48,7 +48,7 @@ export function packSlices(groups: readonly PortGroup[], existing: readonly Stor
 
 /**
  * If a plan deletes one slice and creates another, it updates the old one instead: that is one write less, and watchers
- * see no gap. Given.
+ * see no gap. The controller does this to the plan of `packSlices`. Given.
  */
 export function recycle(plan: SlicePlan): SlicePlan {
   const count = Math.min(plan.create.length, plan.delete.length)
