@@ -8,7 +8,7 @@ import { duration } from './words.ts'
 
 /** A trace knows only which component has done a step, and not which function. */
 const ABOUT_THE_MARK =
-  '<p>A step has the mark <em>your code</em> if its component ran with your functions. We supply the others.</p>'
+  '<p>A step has the mark <em>your code</em> if its component ran with your functions. Ours may have helped.</p>'
 
 /** @param pod "default/web-1" */
 export function renderJourney(pod: string, story: Story): string {
