@@ -178,7 +178,7 @@ describe('the README', () => {
   })
 
   it("shows the draft of lab 3's first task", () => {
-    // cli/tests/first-task.test.ts checks the report that this draft gets.
+    // cli/command-tests/first-task.test.ts checks the report that this draft gets.
     const guide = readPage(root, 'labs/03-scheduler/guide/03-filtering-by-resources-and-host-ports.md')
     expect(guide).toContain(`\`\`\`ts\n${fenced('ts', 2)}\`\`\``)
   })

@@ -54,7 +54,7 @@ export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
     },
     {
       claim: 'A right part passes while later parts are missing',
-      files: readParts(root, lab, step).length > 1 ? ['cli/tests/green-parts.test.ts'] : [],
+      files: readParts(root, lab, step).length > 1 ? ['cli/command-tests/green-parts.test.ts'] : [],
       advice: `Do not catch NotImplemented in a test. To try again: npm run green -- --parts ${id}`,
     },
     {
