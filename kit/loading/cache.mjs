@@ -22,10 +22,12 @@ const PACKAGES = ['package.json', 'node_modules/.package-lock.json', '../.packag
  * original.
  * @param {string} [cached.variant] what else decides about the result
  * @param {() => Promise<readonly string[]>} make writes the files, and returns their sources, absolute or from the root
+ * @returns {Promise<readonly string[]>} the sources
  */
 export async function ensureCurrent({ record, root, variant = '' }, make) {
   const key = JSON.stringify([root, variant])
-  if (isCurrent(record, root, key)) return
+  const recorded = currentSources(record, root, key)
+  if (recorded) return recorded
   // Until the new files are complete, none are on record.
   rmSync(record, { force: true })
   const beganMs = Date.now()
@@ -37,9 +39,10 @@ export async function ensureCurrent({ record, root, variant = '' }, make) {
     const savedMs = Math.floor(statsOf(root, path)?.mtimeMs ?? 0)
     return savedMs > beganMs && savedMs <= Date.now()
   }
-  if (sources.some(isSavedMeanwhile)) return
+  if (sources.some(isSavedMeanwhile)) return sources
   const stamps = Object.fromEntries(sources.map((path) => [path, stampOf(root, path)]))
   replaceFile(record, JSON.stringify({ key, stamps }))
+  return sources
 }
 
 /**
@@ -55,14 +58,16 @@ export function replaceFile(file, contents) {
   renameSync(draft, file)
 }
 
-/** @param {string} record @param {string} root @param {string} key */
-function isCurrent(record, root, key) {
+/** Undefined unless the record's files are current. @param {string} record @param {string} root @param {string} key */
+function currentSources(record, root, key) {
   try {
     const made = JSON.parse(readFileSync(record, 'utf8'))
-    return made.key === key && Object.entries(made.stamps).every(([path, stamp]) => stampOf(root, path) === stamp)
+    const isCurrent =
+      made.key === key && Object.entries(made.stamps).every(([path, stamp]) => stampOf(root, path) === stamp)
+    return isCurrent ? Object.keys(made.stamps) : undefined
   } catch {
     // There is no record, or a damaged one.
-    return false
+    return undefined
   }
 }
 

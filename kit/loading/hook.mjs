@@ -8,6 +8,7 @@ import modules from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { replaceFile } from './cache.mjs'
+import { testRunFolder } from './test-run-folder.mjs'
 
 const require = modules.createRequire(import.meta.url)
 /** Older versions run hooks in a thread of their own, which loads this file again. Newer ones warn of that. */
@@ -64,16 +65,12 @@ export function load(url, context, nextLoad) {
  * @param {string} filePath
  */
 function compileOnce(text, filePath) {
-  const runFolder = process.env.TEST_RUN_FOLDER
-  if (!runFolder || !existsSync(runFolder)) return compile(text, filePath)
+  const runFolder = testRunFolder()
+  if (!runFolder) return compile(text, filePath)
   const kept = join(runFolder, 'compiled', createHash('sha256').update(text).digest('hex'))
   if (existsSync(kept)) return readFileSync(kept, 'utf8')
   const code = compile(text, filePath)
-  try {
-    replaceFile(kept, code)
-  } catch {
-    // Some tests run a process as another user, who cannot write there.
-  }
+  replaceFile(kept, code)
   return code
 }
 

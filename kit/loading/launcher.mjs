@@ -10,7 +10,7 @@ import { createRequire, SourceMap } from 'node:module'
 const require = createRequire(import.meta.url)
 const { createHash } = require('node:crypto')
 const { readFileSync, renameSync, writeFileSync } = require('node:fs')
-const { resolve } = require('node:path')
+const { basename, resolve } = require('node:path')
 const { fileURLToPath } = require('node:url')
 const { Script } = require('node:vm')
 
@@ -19,14 +19,24 @@ const SAVE_AFTER_MS = 10_000
 const DIGEST_BYTES = 32
 
 const bundleFile = fileURLToPath(import.meta.url).replace(/\.mjs$/, '.js')
-const cacheFile = bundleFile.replace(/\.js$/, '.cache')
 const bundle = readFileSync(bundleFile)
+const cacheFile = placeOfCache()
 
 const script = new Script(bundle.toString(), { filename: bundleFile, cachedData: readCache() })
 // V8 rejects the code of another version of Node.
 if (script.cachedDataRejected !== false) saveCacheLater()
 mapStackTraces(readFileSync(`${bundleFile}.map`))
 await script.runInThisContext()(require, import.meta.url)
+
+/**
+ * The clusters of a run of `npm test` share their compiled code. An older Node cannot do that, because its stack traces
+ * would name the bundle that was compiled first.
+ */
+function placeOfCache() {
+  const runFolder = process.env.TEST_RUN_FOLDER
+  if (!runFolder || Number.parseInt(process.versions.node, 10) < 24) return bundleFile.replace(/\.js$/, '.cache')
+  return resolve(runFolder, `${basename(bundleFile, '.js')}-${bundle.length}.cache`)
+}
 
 /** V8 would accept the code of another bundle with the same length, and crash on a damaged file. The digest finds both. */
 function readCache() {

@@ -28,7 +28,10 @@ describe('a bundled program', () => {
   const source = join(import.meta.dirname, '..', 'programs', 'cluster-dns.ts')
   const make = (text: string) =>
     ensurePrograms({ programs: ['cluster-dns'], directory, mine: undefined, replaced: new Map([[source, text]]) })
-  const run = () => execFileSync(process.execPath, [join(directory, 'cluster-dns.mjs')], { encoding: 'utf8' }).trim()
+  // As outside of tests, the compiled code is then kept beside the bundle.
+  const env = { ...process.env, TEST_RUN_FOLDER: undefined }
+  const run = () =>
+    execFileSync(process.execPath, [join(directory, 'cluster-dns.mjs')], { encoding: 'utf8', env }).trim()
 
   it('keeps its compiled code, but not after a change of the same length, and not if the code is damaged', async () => {
     const cache = join(directory, 'cluster-dns.cache')
