@@ -4,8 +4,12 @@
  */
 import { setFlagsFromString } from 'node:v8'
 
-/** Only Node 20 knows this flag. */
-const LATE_OPTIMIZATION = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []
+/** V8 renames its flags now and then, and Node refuses one that it does not know. So other versions get none. */
+const LATE_OPTIMIZATION_BY_VERSION: Readonly<Record<number, readonly string[]>> = {
+  20: ['--interrupt-budget=1000000'],
+  24: ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'],
+}
+const LATE_OPTIMIZATION = LATE_OPTIMIZATION_BY_VERSION[Number.parseInt(process.versions.node, 10)] ?? []
 
 export const SHORT_RUN_FLAGS: readonly string[] = ['--min-semi-space-size=32', ...LATE_OPTIMIZATION]
 

@@ -96,8 +96,13 @@ export function withKitTests(
     testTimeout: 12_000 * TIMEOUT_FACTOR,
     hookTimeout: 12_000 * TIMEOUT_FACTOR,
     expect: { poll: { timeout: 10_000 * TIMEOUT_FACTOR } },
-    // More certificate authorities would double the start of each process.
-    env: { TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`, NODE_EXTRA_CA_CERTS: '' },
+    env: {
+      TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`,
+      // More certificate authorities would double the start of each process.
+      NODE_EXTRA_CA_CERTS: '',
+      // kubectl and esbuild are written in Go. They end so soon that it does not pay to collect their garbage often.
+      GOGC: '400',
+    },
   }
   // With `extends: true`, Vitest would load this configuration, and so read all test files, again for each project.
   const projects = Object.entries(PROJECTS).map(([name, settings]): TestProjectInlineConfiguration => {
