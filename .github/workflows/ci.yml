@@ -1,5 +1,6 @@
-# Runs `.ci/run` for each pull request. Each night, and if started by hand, it runs all tests, with every sweep whole.
-# The image has no micromamba, so the test under Wine is skipped. The site does not wait for this workflow.
+# Runs each part of `.ci/run` as a job, for each pull request. Each night, and if started by hand, it runs all tests,
+# with every sweep whole. The part `course` then takes hours, so four jobs share it. The site does not wait for this
+# workflow.
 #
 # The tests want root and Debian's packages: on Ubuntu, chromium is a snap, and there is no firefox-esr. So they run in
 # a Debian container, in which `npm test` starts a Docker engine of its own. The key `container` of a job cannot do
@@ -20,6 +21,17 @@ jobs:
   tests:
     # As in push.yml: not in a learner's own repository.
     if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        # The arguments of .ci/run.
+        run: >-
+          ${{ fromJSON(github.event_name == 'pull_request'
+          && '["course", "components", "commands", "cluster", "pages", "checker", "windows"]'
+          || '["course --all --share 1/4", "course --all --share 2/4", "course --all --share 3/4",
+          "course --all --share 4/4", "components --all", "commands --all", "cluster --all", "pages --all",
+          "checker --all", "windows"]') }}
+    name: ${{ matrix.run }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -33,6 +45,10 @@ jobs:
         uses: azure/setup-kubectl@v5
         with:
           version: v1.32.4
+      # The part windows takes Node from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - name: Allow the user namespaces of the checker's sandbox
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       # The checkout is copied, because git refuses a folder of another user. The engines get volumes, because an
@@ -40,9 +56,10 @@ jobs:
       - name: Run the tests
         env:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
-          SCOPE: ${{ github.event_name == 'pull_request' && '--sampled' || '--all' }}
+          ARGUMENTS: ${{ matrix.run }}
         run: >-
           docker run --rm --init --privileged
           --volume /var/lib/docker --volume /var/lib/containerd --volume /tmp
           --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
-          node:24-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $SCOPE"
+          --volume "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro"
+          node:24-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $ARGUMENTS"

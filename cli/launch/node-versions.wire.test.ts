@@ -22,6 +22,9 @@ const program = `node-${process.platform}-${process.arch}`
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
 
+// CI names a startup snapshot here, which only its own version of Node can load.
+vi.stubEnv('NODE_OPTIONS', undefined)
+
 // The sample is the oldest version, because `.ci/run` runs the other slow tests on a newer one if it can.
 const sampledVersions = sample([20, 22, 24, 26], { of: 'versions of Node.js', only: ['20'] })
 

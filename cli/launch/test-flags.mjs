@@ -4,6 +4,7 @@
  */
 
 export const OWN_FLAGS = ['--quick', '--sampled', '--all', '--slow']
+const OWN_FLAGS_WITH_VALUE = ['--part', '--share', '--step']
 
 /** Vitest may not be installed yet, so its flags are listed here. A test compares them with its help. */
 export const VITEST_FLAGS = `
@@ -26,10 +27,12 @@ export const VITEST_FLAGS = `
 export function describeUnknownFlag(args) {
   const vitestNames = new Set(VITEST_FLAGS.map(nameOf))
   const flags = args.filter((arg) => arg.startsWith('-'))
-  const unknown = flags.find((flag) => !OWN_FLAGS.includes(flag) && !isStepFlag(flag) && !vitestNames.has(nameOf(flag)))
+  const isOwn = (/** @type {string} */ flag) =>
+    OWN_FLAGS.includes(flag) || OWN_FLAGS_WITH_VALUE.includes(flag.replace(/=.*/, ''))
+  const unknown = flags.find((flag) => !isOwn(flag) && !vitestNames.has(nameOf(flag)))
   if (!unknown) return undefined
   return (
-    `Unknown option '${unknown}'. The options are ${OWN_FLAGS.join(', ')}, --step, and those of Vitest.\n` +
+    `Unknown option '${unknown}'. The options are ${[...OWN_FLAGS, ...OWN_FLAGS_WITH_VALUE].join(', ')}, and those of Vitest.\n` +
     'To choose tests, name a part of their path: npm test -- 03-scheduler'
   )
 }

@@ -37,11 +37,8 @@ const DEBIAN_TOOLS = Object.keys(PACKAGES) as DebianTool[]
 const ALL_TOOLS: readonly Tool[] = ['docker', 'kubectl', ...DEBIAN_TOOLS]
 
 /** @param testFiles from the repository's root */
-export async function prepareTools(
-  testFiles: readonly string[] | 'all',
-  report: (message: string) => void,
-): Promise<void> {
-  const needed = testFiles === 'all' ? ALL_TOOLS : neededTools(testFiles, ALL_TOOLS)
+export async function prepareTools(testFiles: readonly string[], report: (message: string) => void): Promise<void> {
+  const needed = neededTools(testFiles, ALL_TOOLS)
   const fromDebian = DEBIAN_TOOLS.filter((tool) => needed.includes(tool))
   await installMissing(fromDebian, report)
   if (needed.includes('docker')) await ensureDockerEngine(report).catch((error) => report(describeError(error)))

@@ -13,6 +13,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { type Lab, readCatalog } from '#course/catalog.ts'
 import { inLearningOrder } from '#course/core.ts'
 import { sample } from '#testing/sampling.ts'
+import { inThisShare } from '#testing/shares.ts'
 import { describeWith, skipWithout, type Tool } from '#testing/tools.ts'
 import { missingForIpvs } from '#tests/testing/ipvs-needs.ts'
 import { type Builder, createBuilder, OUTPUTS, type Runtime } from './builder.ts'
@@ -26,9 +27,11 @@ const STEP_LIMIT_MS = 20 * 60_000
 const labs = readCatalog()
 const runtimesOf = (lab: Lab): Runtime[] =>
   lab.core.firstTask?.clusterNeeds?.includes('Docker') ? ['docker'] : ['docker', 'fake']
-const all = labs.flatMap((lab) =>
-  runtimesOf(lab).flatMap((runtime) => pagesOf(lab, runtime).map((id) => `${id} ${runtime}`)),
+/** The pages of a round share a cluster. Those with Docker take much longer, so they are dealt to the shares first. */
+const rounds = (['docker', 'fake'] as const).flatMap((runtime) =>
+  labs.filter((lab) => runtimesOf(lab).includes(runtime)).map((lab) => ({ lab, runtime })),
 )
+const all = inThisShare(rounds).flatMap(({ lab, runtime }) => pagesOf(lab, runtime).map((id) => `${id} ${runtime}`))
 const chosen = sample(all, { of: 'pages', only: SAMPLE })
 
 it('has a promise for each experiment, mistake and variant of the cores, also outside the sample', () => {
@@ -56,30 +59,28 @@ it('has a promise for each prediction, and a command for each promise, also outs
   }
 })
 
-for (const lab of labs) {
-  for (const runtime of runtimesOf(lab)) {
-    const pages = pagesOf(lab, runtime).filter((id) => chosen.includes(`${id} ${runtime}`))
-    if (pages.length === 0) continue
-    const tools: Tool[] = runtime === 'docker' ? ['docker', 'kubectl'] : ['kubectl']
-    if (lab.number === 1) tools.push('etcd', 'etcdctl')
+for (const { lab, runtime } of rounds) {
+  const pages = pagesOf(lab, runtime).filter((id) => chosen.includes(`${id} ${runtime}`))
+  if (pages.length === 0) continue
+  const tools: Tool[] = runtime === 'docker' ? ['docker', 'kubectl'] : ['kubectl']
+  if (lab.number === 1) tools.push('etcd', 'etcdctl')
 
-    describeWith(tools, `lab ${lab.number} with ${runtime}`, () => {
-      let builder: Builder
-      beforeAll(async () => {
-        builder = await createBuilder(lab, runtime)
-      }, STEP_LIMIT_MS)
-      afterEach(() => builder.leavePage(), STEP_LIMIT_MS)
-      afterAll(() => builder.close(), STEP_LIMIT_MS)
+  describeWith(tools, `lab ${lab.number} with ${runtime}`, () => {
+    let builder: Builder
+    beforeAll(async () => {
+      builder = await createBuilder(lab, runtime)
+    }, STEP_LIMIT_MS)
+    afterEach(() => builder.leavePage(), STEP_LIMIT_MS)
+    afterAll(() => builder.close(), STEP_LIMIT_MS)
 
-      for (const id of pages) {
-        const options = { timeout: STEP_LIMIT_MS, ...skipWithout(id === '6.13' ? missingForIpvs : []) }
-        if (lab.core.steps.includes(id)) it(`core ${id}`, options, () => builder.followCoreStep(id))
-        else if (id === readExperiment(lab).place)
-          it('longer experiment', options, () => builder.followLongerExperiment())
-        else it(`extension ${id}`, options, () => builder.followExtension(id))
-      }
-    })
-  }
+    for (const id of pages) {
+      const options = { timeout: STEP_LIMIT_MS, ...skipWithout(id === '6.13' ? missingForIpvs : []) }
+      if (lab.core.steps.includes(id)) it(`core ${id}`, options, () => builder.followCoreStep(id))
+      else if (id === readExperiment(lab).place)
+        it('longer experiment', options, () => builder.followLongerExperiment())
+      else it(`extension ${id}`, options, () => builder.followExtension(id))
+    }
+  })
 }
 
 /** The ids of the pages that have commands, in the builder's order. */

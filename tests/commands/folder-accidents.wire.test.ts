@@ -19,8 +19,8 @@ import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isAlive } from '#kit/system/processes.ts'
-import { createKitFolder, type KitFolder } from './testing/kit-folder.ts'
-import { type MockEngine, startMockEngine } from './testing/mock-engine.ts'
+import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
+import { type MockEngine, startMockEngine } from '#tests/testing/mock-engine.ts'
 
 const START = join(repositoryRoot, 'cli/start.mjs')
 

@@ -18,8 +18,8 @@ import { clusterDirectory, createDirectories, writeJsonFile } from '#cluster/dat
 import { claimVolume, ensureVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createRandom, type Random } from '#simulators/random.ts'
-import { createKitFolder, type KitFolder } from './testing/kit-folder.ts'
-import { type MockEngine, startMockEngine } from './testing/mock-engine.ts'
+import { createKitFolder, type KitFolder } from '#tests/testing/kit-folder.ts'
+import { type MockEngine, startMockEngine } from '#tests/testing/mock-engine.ts'
 
 const SEEDS = Array.from({ length: 40 }, (_, index) => index + 1)
 const STEPS = 60

@@ -11,7 +11,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { outsideOfTests } from '#authoring/gate/command-line.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createLearnersCopy } from './testing/learners-copy.ts'
+import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
 
 /** Through standard input, because `zsh -c` allows comments. A detached zsh leaves the terminal of the tests alone. */
 function paste(commands: string, cwd: string) {
