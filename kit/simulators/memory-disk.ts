@@ -36,6 +36,10 @@ export class MemoryDisk implements Disk {
     this.before = before
   }
 
+  exists(path: string): boolean {
+    return this.#files.has(path)
+  }
+
   async list(directory: string): Promise<string[]> {
     const names = [...this.#files.keys()].filter((path) => dirname(path) === directory)
     return names.map((path) => path.slice(directory.length + 1)).sort()

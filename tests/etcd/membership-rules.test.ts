@@ -7,6 +7,7 @@ import { createInitialCluster, memberId } from '#etcd/given/server/cluster.ts'
 import type { MemberChange } from '#etcd/given/server/command.ts'
 import { Membership } from '#etcd/given/server/membership.ts'
 import { checkChange } from '#etcd/given/server/membership-rules.ts'
+import { systemDisk } from '#etcd/given/wal/disk.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
@@ -231,11 +232,16 @@ describe('starting a member', () => {
       const directory = await mkdtemp(join(tmpdir(), 'founding-'))
       try {
         const flags = { ...alone, initialClusterState: 'new' } as const
-        const founded = await bootstrapCluster(directory, flags, undefined)
-        const again = await bootstrapCluster(directory, { ...flags, name: 'x', initialCluster: 'nonsense' }, undefined)
+        const founded = await bootstrapCluster(systemDisk, directory, flags, undefined)
+        const again = await bootstrapCluster(
+          systemDisk,
+          directory,
+          { ...flags, name: 'x', initialCluster: 'nonsense' },
+          undefined,
+        )
         expect(again, 'with other flags').toEqual(founded)
-        await markRemoved(directory)
-        await expect(bootstrapCluster(directory, flags, undefined)).rejects.toThrow(REMOVED)
+        await markRemoved(systemDisk, directory)
+        await expect(bootstrapCluster(systemDisk, directory, flags, undefined)).rejects.toThrow(REMOVED)
       } finally {
         await rm(directory, { recursive: true, force: true })
       }

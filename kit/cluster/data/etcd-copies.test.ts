@@ -20,6 +20,16 @@ it('makes no copy of a new cluster', () => {
   expect(restoreEtcdData(data)).toEqual({ copies: [] })
 })
 
+it('never brings back the mark of a writer that has lost the data', () => {
+  write({ 'etcd-1/wal': 'a', 'etcd-1/writer-first': '' })
+  copyEtcdData(data, day(1))
+  write({ 'etcd-1/wal': 'b', 'etcd-1/writer-second': '' })
+  const { setAside } = restoreEtcdData(data, undefined, day(2))
+  expect(Object.keys(present())).toEqual(['etcd-1/wal'])
+  restoreEtcdData(data, setAside, day(3))
+  expect(Object.keys(present())).toEqual(['etcd-1/wal'])
+})
+
 it('keeps the oldest copy, the two newest, and all data that was set aside', () => {
   write({ 'etcd-1/wal': 'a' })
   copyEtcdData(data, day(1))

@@ -6,6 +6,7 @@
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { isWriterMark } from '#etcd/given/wal/fence.ts'
 import { renameSync } from '#kit/system/files.mjs'
 
 export interface RestoreResult {
@@ -85,8 +86,17 @@ function copyToDraft(data: string, from: string): string {
   const draft = folderOf(data, 'draft')
   rmSync(draft, { recursive: true, force: true })
   mkdirSync(draft, { recursive: true, mode: 0o700 })
+  for (const member of membersIn(from)) removeWriterMarks(join(from, member))
   for (const member of membersIn(from)) cpSync(join(from, member), join(draft, member), { recursive: true })
   return draft
+}
+
+/**
+ * This stops a member that still runs in another container. And if a restore brought its mark back, such a member would
+ * acknowledge writes to a file that is gone.
+ */
+function removeWriterMarks(member: string): void {
+  for (const name of readdirSync(member).filter(isWriterMark)) rmSync(join(member, name), { force: true })
 }
 
 function moveMembers(from: string, to: string): void {

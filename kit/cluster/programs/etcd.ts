@@ -35,7 +35,7 @@ export const start: StartProgram = async (argv) => {
     preVote: flags.preVote === 'true',
     log,
     onFatal: (error) => {
-      log.error('the disk has failed, so this member stops: it can no longer store its votes and entries', error)
+      log.error('this member stops, because it can no longer store its votes and entries', error)
       process.exit(1)
     },
     onRemoved: () => process.exit(0),

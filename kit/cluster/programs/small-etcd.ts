@@ -27,10 +27,10 @@ export const start: StartProgram = async (argv) => {
   endAtAnyError(log)
   const tls = { certFile: flags.certFile, keyFile: flags.keyFile, caFile: flags.trustedCaFile }
   const peerUrls = new Map(flags.initialCluster.split(',').map((member) => member.split('=') as [string, string]))
-  // First the port: a second process of this member must not touch the file.
+  // First the port: a second process of this member must not take the file over.
   const network = await openPeerNetwork(flags.listenPeerUrls, peerUrls, tls)
   const { records, disk } = await openFileDisk(flags.dataDir, (error) => {
-    log.error('the disk has failed, so this member stops', error)
+    log.error('this member stops, because it can no longer store its votes and entries', error)
     process.exit(1)
   })
   const raft = restoreRaft(flags.name, [...peerUrls.keys()], records, randomInt(2 ** 31))

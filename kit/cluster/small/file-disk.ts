@@ -1,31 +1,52 @@
-/** The disk of a member of the small etcd: one file, with a line of JSON for each record. */
-import { mkdir, open, truncate } from 'node:fs/promises'
+/** The disk of a member of the small etcd: one file, with a line of JSON for each record. It is fenced as the big one is. */
 import { join } from 'node:path'
 import type { Disk, DiskRecord } from '#etcd/given/small/member.ts'
-import { syncDirectory } from '#kit/system/files.mjs'
+import { replaceWithCopy, systemDisk } from '#etcd/given/wal/disk.ts'
+import { takeOver } from '#etcd/given/wal/fence.ts'
 
-/** @param onFailure is called if a record cannot be written. No later one is written then: it would follow a gap */
+/**
+ * @param onFailure is called if a record cannot be written, or another process has taken the directory over. No later
+ * record is written then: it would follow a gap
+ */
 export async function openFileDisk(
   directory: string,
   onFailure: (error: unknown) => void,
+  fileSystem = systemDisk,
 ): Promise<{ readonly records: DiskRecord[]; readonly disk: Disk; close(): Promise<void> }> {
-  await mkdir(directory, { recursive: true, mode: 0o700 })
+  const files = await takeOver(directory, onFailure, fileSystem)
   const path = join(directory, 'log.jsonl')
-  const file = await open(path, 'a+', 0o600)
-  await syncDirectory(directory)
+  const bytes = files.exists(path) ? await files.read(path) : Buffer.alloc(0)
 
   // A crash in the middle of a write leaves a line without its end. That record was never confirmed.
-  const bytes = await file.readFile()
-  const length = bytes.lastIndexOf('\n') + 1
-  // By its path, because not every system truncates a file through a handle that appends.
-  await truncate(path, length)
+  let length = bytes.lastIndexOf('\n') + 1
+  const lines = bytes.subarray(0, length)
+  const records = parseLines(lines, path)
+  await replaceWithCopy(files, path, lines)
+  const file = await files.open(path)
+  // If the disk had no room for the copy, that line is still there.
+  await file.resize(length)
+
+  let last: Promise<void> = Promise.resolve()
+  function append({ hardState, entries }: DiskRecord): Promise<void> {
+    const line = Buffer.from(`${JSON.stringify({ hardState, entries })}\n`)
+    last = last.then(async () => {
+      file.write(line, length)
+      length += line.length
+      await file.sync()
+    })
+    last.catch(onFailure)
+    return last
+  }
+  return { records, disk: { append }, close: () => file.close() }
+}
+
+function parseLines(lines: Buffer, path: string): DiskRecord[] {
   const records: DiskRecord[] = []
-  for (let at = 0; at < length; ) {
-    const end = bytes.indexOf('\n', at)
+  for (let at = 0; at < lines.length; ) {
+    const end = lines.indexOf('\n', at)
     try {
-      records.push(JSON.parse(bytes.toString('utf8', at, end)))
+      records.push(JSON.parse(lines.toString('utf8', at, end)))
     } catch {
-      await file.close()
       throw new Error(
         `Line ${records.length + 1} of ${path} is damaged. ` +
           `"npm run cluster -- down --delete-data" with this cluster's --name deletes all its data.`,
@@ -33,16 +54,5 @@ export async function openFileDisk(
     }
     at = end + 1
   }
-
-  let last: Promise<void> = Promise.resolve()
-  function append({ hardState, entries }: DiskRecord): Promise<void> {
-    const line = `${JSON.stringify({ hardState, entries })}\n`
-    last = last.then(async () => {
-      await file.appendFile(line)
-      await file.datasync()
-    })
-    last.catch(onFailure)
-    return last
-  }
-  return { records, disk: { append }, close: () => file.close() }
+  return records
 }

@@ -17,6 +17,7 @@ import { startGrpcServer } from './server/grpc-server.ts'
 import { beginWithSnapshot } from './server/initial-snapshot.ts'
 import { DEFAULT_QUOTA_BYTES } from './server/space.ts'
 import type { PeerTls } from './transport/peer-link.ts'
+import { takeOver } from './wal/fence.ts'
 
 /** Paths of PEM files. */
 export interface CertificateFiles {
@@ -81,13 +82,16 @@ export async function startMember(options: MemberOptions): Promise<RunningCompon
   const peerTls = options.peerTls && (await readPeerTls(options.peerTls))
 
   const flags: JoiningFlags = { initialClusterState: 'new', initialClusterToken: DEFAULT_TOKEN, ...options }
-  const cluster = await bootstrapCluster(dataDirectory, flags, peerTls)
+  const onFatal = options.onFatal ?? (() => {})
+  const disk = await takeOver(dataDirectory, onFatal)
+  const cluster = await bootstrapCluster(disk, dataDirectory, flags, peerTls)
   if (options.initialSnapshot !== undefined) {
-    await beginWithSnapshot({ file: options.initialSnapshot, cluster, dataDirectory, log })
+    await beginWithSnapshot({ file: options.initialSnapshot, cluster, disk, dataDirectory, log })
   }
   const peerUrls = currentPeerUrls(cluster, options.currentCluster)
   const engine = await Engine.start({
     cluster,
+    disk,
     dataDirectory,
     listenPeerUrls: options.listenPeerUrls,
     currentPeerUrls: peerUrls,
@@ -100,10 +104,10 @@ export async function startMember(options: MemberOptions): Promise<RunningCompon
     autoCompaction: options.autoCompaction,
     clock,
     log,
-    onFatal: options.onFatal ?? (() => {}),
+    onFatal,
     onRemoved: async () => {
       log.warn(REMOVED)
-      await markRemoved(dataDirectory)
+      await markRemoved(disk, dataDirectory)
       clock.setTimer(STOP_AFTER_REMOVAL_MS, () => options.onRemoved?.())
     },
   })

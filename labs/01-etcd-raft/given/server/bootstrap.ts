@@ -7,11 +7,11 @@
  * a time when it could vote.
  * Source: etcd `server/etcdserver/bootstrap.go` (`bootstrapNewClusterNoWAL`, `bootstrapExistingClusterNoWAL`, `bootstrapClusterWithWAL`).
  */
-import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ClusterDescription, requestMembers } from '../transport/member-list.ts'
 import type { PeerTls } from '../transport/peer-link.ts'
-import { replaceFile, systemDisk } from '../wal/disk.ts'
+import { type Disk, replaceFile } from '../wal/disk.ts'
 import {
   type ClusterConfiguration,
   createInitialCluster,
@@ -35,6 +35,7 @@ const FILE = 'cluster.json'
 
 /** Returns the cluster to which this member belongs. Throws an error for users if it may not start. */
 export async function bootstrapCluster(
+  disk: Disk,
   dataDirectory: string,
   flags: JoiningFlags,
   peerTls: PeerTls | undefined,
@@ -44,13 +45,13 @@ export async function bootstrapCluster(
   const joins = !stored && flags.initialClusterState === 'existing'
   const cluster = stored ?? (joins ? await joinCluster(flags, peerTls) : createInitialCluster(flags))
   if (!joins && (await hasNoLog(dataDirectory))) await refuseLostData(cluster, dataDirectory, peerTls)
-  if (!stored) await writeStored(dataDirectory, cluster)
+  if (!stored) await writeStored(disk, dataDirectory, cluster)
   return cluster
 }
 
-export async function markRemoved(dataDirectory: string): Promise<void> {
+export async function markRemoved(disk: Disk, dataDirectory: string): Promise<void> {
   const stored = await readStored(dataDirectory)
-  if (stored) await writeStored(dataDirectory, { ...stored, removed: true })
+  if (stored) await writeStored(disk, dataDirectory, { ...stored, removed: true })
 }
 
 /**
@@ -136,8 +137,7 @@ async function readStored(dataDirectory: string): Promise<StoredConfiguration | 
   }
 }
 
-async function writeStored(dataDirectory: string, cluster: StoredConfiguration): Promise<void> {
-  await mkdir(dataDirectory, { recursive: true, mode: 0o700 })
+async function writeStored(disk: Disk, dataDirectory: string, cluster: StoredConfiguration): Promise<void> {
   const bytes = Buffer.from(`${JSON.stringify(cluster, undefined, 2)}\n`)
-  await replaceFile(systemDisk, join(dataDirectory, FILE), async (file) => file.write(bytes, 0))
+  await replaceFile(disk, join(dataDirectory, FILE), async (file) => file.write(bytes, 0))
 }

@@ -26,7 +26,7 @@ export interface EngineOptions {
   readonly quotaBytes: number
   /** Without it, only clients compact. */
   readonly autoCompaction?: AutoCompaction | undefined
-  /** For tests, which use a simulated disk. */
+  /** A real member's disk is fenced, and that of a test is simulated. */
   readonly disk?: Disk
   readonly segmentBytes?: number
   /** Disk space that is reserved for the alarm that the disk is full. */
@@ -35,7 +35,7 @@ export interface EngineOptions {
   /** For election timeouts and ids. */
   readonly entropy?: Entropy | undefined
   readonly log: Log
-  /** Called when the disk has failed. The member cannot continue. */
+  /** Called when the disk has failed, or another process has taken the data over. The member cannot continue. */
   readonly onFatal: (error: unknown) => void
   /** Called when the cluster has removed this member. */
   readonly onRemoved: () => void

@@ -11,6 +11,7 @@ import { readFile } from 'node:fs/promises'
 import type { Log } from '#kit/contracts/log.ts'
 import { readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
 import type { MachineContents } from '../snapshot/content.ts'
+import type { Disk } from '../wal/disk.ts'
 import type { ClusterConfiguration } from './cluster.ts'
 import { Membership } from './membership.ts'
 import { Storage } from './storage.ts'
@@ -18,6 +19,7 @@ import { Storage } from './storage.ts'
 export interface InitialSnapshot {
   readonly file: string
   readonly cluster: ClusterConfiguration
+  readonly disk: Disk
   readonly dataDirectory: string
   readonly log: Log
 }
@@ -28,11 +30,11 @@ const FIRST = { index: 1, term: 1 } as const
  * Writes the file's content into an empty data directory. If the directory is not empty, the member has started before,
  * and nothing is changed.
  */
-export async function beginWithSnapshot({ file, cluster, dataDirectory, log }: InitialSnapshot): Promise<void> {
+export async function beginWithSnapshot({ file, cluster, disk, dataDirectory, log }: InitialSnapshot): Promise<void> {
   if (!cluster.founders.some(({ id }) => id === cluster.self.id)) {
     throw new Error('--initial-snapshot is for members of a new cluster: one that joins gets its data from the others')
   }
-  const { storage, found } = await Storage.open({ dataDirectory, log })
+  const { storage, found } = await Storage.open({ disk, dataDirectory, log })
   try {
     const { hardState, entries } = found.restored
     if (found.snapshot || hardState || entries.length > 0) return

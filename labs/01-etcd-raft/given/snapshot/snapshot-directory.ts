@@ -6,7 +6,7 @@
  */
 import { basename, join } from 'node:path'
 import type { SnapshotMetadata } from '../raft/messages.ts'
-import type { Disk } from '../wal/disk.ts'
+import { type Disk, listWithoutTemporary, temporaryPath } from '../wal/disk.ts'
 import type { Block, MachineContents } from './content.ts'
 import { checkSnapshot, parseSnapshotName, readSnapshot, snapshotName, writeSnapshot } from './snapshot-file.ts'
 
@@ -28,8 +28,7 @@ export class SnapshotDirectory {
   /** Unfinished files are removed. */
   static async open(disk: Disk, dataDirectory: string): Promise<SnapshotDirectory> {
     const path = join(dataDirectory, 'snap')
-    const names = await disk.list(path)
-    for (const name of names) if (name.endsWith('.tmp')) await disk.remove(join(path, name))
+    const names = await listWithoutTemporary(disk, path)
     return new SnapshotDirectory(
       disk,
       path,
@@ -83,7 +82,7 @@ export class SnapshotDirectory {
   /** Deletes a received file that is not needed. */
   async discardReceived(): Promise<void> {
     const names = await this.#disk.list(this.path)
-    for (const name of names) if (name.endsWith('.incoming.tmp')) await this.#disk.remove(join(this.path, name))
+    for (const name of names) if (name.includes('.incoming.')) await this.#disk.remove(join(this.path, name))
   }
 
   async remove(id: SnapshotId): Promise<void> {
@@ -117,7 +116,7 @@ export class SnapshotDirectory {
   }
 
   #incoming(id: SnapshotId): string {
-    return `${this.file(id)}.incoming.tmp`
+    return temporaryPath(this.#disk, `${this.file(id)}.incoming`)
   }
 
   #note({ index, term }: SnapshotId): void {

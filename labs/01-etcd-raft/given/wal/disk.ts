@@ -5,17 +5,22 @@
  * `syncDirectory`, its name is: a new name, a changed one, or a deletion. Before that, a crash may leave the old state,
  * the new one, or, inside a file, a mixture.
  *
- * The members use `systemDisk`; tests give them one in memory that simulates failures and crashes (kit/simulators/memory-disk.ts).
+ * The members use `systemDisk`, behind the checks of `fence.ts`. Tests give them a disk in memory that simulates failures
+ * and crashes (kit/simulators/memory-disk.ts).
  */
-import { fdatasync, fdatasyncSync, writeSync } from 'node:fs'
+import { existsSync, fdatasync, fdatasyncSync, writeSync } from 'node:fs'
 import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { rename, syncDirectory } from '#kit/system/files.mjs'
 
 export interface Disk {
   /** Long work on such a disk does not yield: when it does would depend on the speed of the processor. */
   readonly isSimulated?: boolean
+  /** Tells this process's temporary files from those of another writer: see `fence.ts`. */
+  readonly writerId?: string
+  /** The answer is quick enough to wait for. */
+  exists(path: string): boolean
   /** The names in a directory, sorted; the directory is made if there is none. */
   list(directory: string): Promise<string[]>
   read(path: string): Promise<Buffer>
@@ -45,6 +50,7 @@ export interface DiskFile {
 const datasync = promisify(fdatasync)
 
 export const systemDisk: Disk = {
+  exists: existsSync,
   async list(directory) {
     await mkdir(directory, { recursive: true, mode: 0o700 })
     return (await readdir(directory)).sort()
@@ -110,11 +116,10 @@ function diskFile(file: FileHandle): DiskFile {
 
 /**
  * Replaces a file atomically: `write` writes a temporary file, which is synced and renamed, and then the directory is
- * synced. If anything fails, there is either the old file or the complete new one. The temporary name ends with `.tmp`;
- * leftover files may be deleted.
+ * synced. If anything fails, there is either the old file or the complete new one.
  */
 export async function replaceFile(disk: Disk, path: string, write: (file: DiskFile) => Promise<void>): Promise<void> {
-  const temporary = `${path}.tmp`
+  const temporary = temporaryPath(disk, path)
   const file = await disk.create(temporary)
   try {
     await write(file)
@@ -127,6 +132,30 @@ export async function replaceFile(disk: Disk, path: string, write: (file: DiskFi
   await file.close()
   await disk.rename(temporary, path)
   await disk.syncDirectory(dirname(path))
+}
+
+/**
+ * Replaces the last file of a log with a copy of its valid bytes. An earlier writer may still have the old file open, but
+ * what it writes there no longer counts. A member must also start on a full disk, so there the old file stays.
+ */
+export async function replaceWithCopy(disk: Disk, path: string, validBytes: Uint8Array): Promise<void> {
+  try {
+    await replaceFile(disk, path, async (file) => file.write(validBytes, 0))
+  } catch (error) {
+    if (!isDiskFull(error)) throw error
+  }
+}
+
+/** Where a file is written until it is complete. */
+export function temporaryPath({ writerId }: Disk, path: string): string {
+  return writerId ? `${path}.${writerId}.tmp` : `${path}.tmp`
+}
+
+/** For a start: deletes the temporary files of earlier writers, and returns the names that remain. */
+export async function listWithoutTemporary(disk: Disk, directory: string): Promise<string[]> {
+  for (const name of await disk.list(directory)) if (name.endsWith('.tmp')) await disk.remove(join(directory, name))
+  // An earlier writer may have renamed one of them just before its deletion.
+  return disk.list(directory)
 }
 
 /** Whether the error means that the disk is full. That is temporary; other disk errors are not. */

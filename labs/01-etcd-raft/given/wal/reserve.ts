@@ -89,8 +89,7 @@ export class PresizedFile {
   }
 
   async closeAt(bytes: number): Promise<void> {
-    await this.#file.resize(bytes)
-    await this.#file.close()
+    await this.#file.resize(bytes).finally(() => this.#file.close())
   }
 
   async #resize(bytes: number): Promise<void> {

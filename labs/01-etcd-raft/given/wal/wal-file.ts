@@ -13,7 +13,7 @@ import type { WalRecord } from '#etcd/wal/replay.ts'
 import { obsoleteSegments } from '#etcd/wal/replay-after.ts'
 import type { HardState } from '../raft/messages.ts'
 import { encodeWalRecord, type SegmentHeader } from '../transport/wire.ts'
-import { type Disk, isDiskFull, replaceFile, systemDisk } from './disk.ts'
+import { type Disk, isDiskFull, listWithoutTemporary, replaceFile, replaceWithCopy, systemDisk } from './disk.ts'
 import { openReserve, PresizedFile, type Reserve } from './reserve.ts'
 import { readSegments, SEGMENT_NAME, type SegmentReading, segmentName, WalDamage } from './segment.ts'
 
@@ -47,14 +47,15 @@ export async function openWal(
   const names = await segmentNames(disk, directory)
   const files = await Promise.all(names.map(async (name) => ({ name, bytes: await disk.read(join(directory, name)) })))
   const readings = inDirectory(directory, () => readSegments(files))
+  const last = files.at(-1)
+  if (last) await replaceWithCopy(disk, join(directory, last.name), last.bytes.subarray(0, readings.at(-1)!.validBytes))
   const wal = new WalFile(disk, directory, options)
   await wal.begin(readings)
   return { wal, records: readings.flatMap(({ records }) => records) }
 }
 
 async function segmentNames(disk: Disk, directory: string): Promise<string[]> {
-  const names = await disk.list(directory)
-  for (const name of names) if (name.endsWith('.tmp')) await disk.remove(join(directory, name))
+  const names = await listWithoutTemporary(disk, directory)
   const logs = names.filter((name) => name.endsWith('.wal'))
   const strange = logs.find((name) => !SEGMENT_NAME.test(name))
   if (strange === undefined) return logs
@@ -105,7 +106,7 @@ export class WalFile {
     return this.#segments.reduce((sum, { bytes }) => sum + bytes, 0)
   }
 
-  /** Continues at the end of the last segment. An incomplete record there is removed. */
+  /** Continues at the end of the last segment. If the disk had no room for its copy, it may have a torn tail. */
   async begin(readings: readonly SegmentReading[]): Promise<void> {
     this.#reserve = await openReserve(this.#disk, this.#directory, this.#options.reserveBytes)
     this.#segments = readings.map(({ header, validBytes }) => this.#segment(header, validBytes))
