@@ -2,9 +2,9 @@
  * Does this cluster run, and which process has it? The lock in its folder answers that.
  *
  * The supervisor holds the lock from its first moment to its last, also while a start still waits for tests. A command
- * that changes the files of a stopped cluster holds it, too. So two processes never work on the same data. A lock ends
- * with its process, so a crash leaves nothing that blocks. Only one from another container or machine takes a minute to
- * expire: see `folder-lock.ts`.
+ * that changes the files of a stopped cluster holds it, too. A lock ends with its process, so a crash leaves nothing
+ * that blocks. Only one from another container or machine takes a minute to expire: see `folder-lock.ts`. The
+ * components may outlive the lock, so etcd protects its data itself: see `labs/01-etcd-raft/given/wal/fence.ts`.
  */
 import { existsSync, mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type Lock, REFRESH_MS, tryToLock, WATCH_MS } from './folder-lock.ts'
 import { ownPlace, startTicks } from './process-identity.ts'
 import { commandLine } from './processes.ts'
@@ -26,6 +26,14 @@ function leaveLock(pid: number, command: string, identity?: object): string {
   const path = join(folder, `.running-${pid}`)
   writeFileSync(path, identity ? `${command}\0\0${JSON.stringify(identity)}` : command)
   return path
+}
+
+/** Makes the lock of this process that of a process in a container on this machine, which has just refreshed it. */
+async function moveOwnLockToContainer(): Promise<void> {
+  const lock = (await tryToLock(folder)) as Lock
+  const [, , , time] = readFileSync(join(folder, OWN_FILE), 'utf8').split('\0')
+  lock.release()
+  writeFileSync(join(folder, '.running-4242'), ['node up.mjs', '', JSON.stringify(CONTAINER), time].join('\0'))
 }
 
 /** The time stands still meanwhile, so a call that waits would never return. */
@@ -81,8 +89,43 @@ it.each([
   expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Waiting up to a minute'))
 })
 
-it('takes over from a holder that has died elsewhere, but only after a minute, however old its file is', async () => {
-  utimesSync(leaveLock(4242, 'node up.mjs', CONTAINER), 1, 1)
+it('gives way to a holder elsewhere that changes only the text of its file', async () => {
+  const path = leaveLock(4242, 'node up.mjs', { ...CONTAINER, bootId: 'another' })
+  utimesSync(path, 1, 1)
+  const attempt = tryToLock(folder)
+  appendFileSync(path, ['', '000000000002000'].join('\0'))
+  utimesSync(path, 1, 1)
+  await vi.advanceTimersByTimeAsync(REFRESH_MS)
+  expect(await attempt).toMatchObject({ holder: { pid: 4242 } })
+})
+
+describe.runIf(process.platform === 'linux')('after a restart of a container on this machine', () => {
+  it('does not wait for a lock that has been silent for a minute', async () => {
+    await moveOwnLockToContainer()
+    await vi.advanceTimersByTimeAsync(WATCH_MS)
+    await expectToLockAtOnce()
+    expect(console.error).not.toHaveBeenCalled()
+  })
+
+  it('does not wait for such a lock of version 1.5', async () => {
+    utimesSync(leaveLock(4242, 'node up.mjs', CONTAINER), 1, 1)
+    await expectToLockAtOnce()
+  })
+
+  it('waits for the rest of the minute, even if the calendar has jumped', async () => {
+    await moveOwnLockToContainer()
+    await vi.advanceTimersByTimeAsync(WATCH_MS - 2 * REFRESH_MS)
+    vi.setSystemTime(Date.now() + 8 * 3_600_000)
+    const attempt = tryToLock(folder)
+    await vi.advanceTimersByTimeAsync(REFRESH_MS)
+    expect(readdirSync(folder)).toEqual(['.running-4242'])
+    await vi.advanceTimersByTimeAsync(REFRESH_MS)
+    expect(await attempt).toHaveProperty('release')
+  })
+})
+
+it('takes over from a holder on another machine only after a minute, however old its file is', async () => {
+  utimesSync(leaveLock(4242, 'node up.mjs', { ...CONTAINER, bootId: 'another' }), 1, 1)
   const attempt = tryToLock(folder)
   await vi.advanceTimersByTimeAsync(WATCH_MS - REFRESH_MS)
   expect(readdirSync(folder)).toEqual(['.running-4242'])
@@ -91,17 +134,19 @@ it('takes over from a holder that has died elsewhere, but only after a minute, h
   expect(readdirSync(folder)).toEqual([OWN_FILE])
 })
 
-it('refreshes its file, and notices if a namesake has taken over during a pause', async () => {
+it('refreshes its file by writing, which needs no ownership, and notices if a namesake has taken over during a pause', async () => {
   const onLost = vi.fn()
   const lock = (await tryToLock(folder, { onLost })) as Lock
-  utimesSync(join(folder, OWN_FILE), 1, 1)
+  const text = () => readFileSync(join(folder, OWN_FILE), 'utf8')
+  const before = text()
   await vi.advanceTimersByTimeAsync(REFRESH_MS)
-  expect(statSync(join(folder, OWN_FILE)).mtimeMs).toBeGreaterThan(1_000)
+  expect(text()).not.toBe(before)
+  expect(text()).toHaveLength(before.length)
   expect(onLost).not.toHaveBeenCalled()
 
   leaveLock(process.pid, 'node up.mjs', CONTAINER)
   await vi.advanceTimersByTimeAsync(3 * REFRESH_MS)
   expect(onLost).toHaveBeenCalledOnce()
   lock.release()
-  expect(readdirSync(folder)).toEqual([OWN_FILE])
+  expect(text()).toBe(`node up.mjs\0\0${JSON.stringify(CONTAINER)}`)
 })

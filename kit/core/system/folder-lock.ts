@@ -5,10 +5,21 @@
  * the other. This needs no hard links, which a USB stick may lack. The file of a process that was killed is removed.
  *
  * A container or another machine may share the folder, and nobody here can see its processes. So a holder refreshes its
- * file, and a lock from elsewhere is removed only after it has stayed the same for a minute.
+ * file, and a lock from elsewhere is removed only after it has been silent for a minute. Its holder may only have been
+ * paused, so data that must survive this needs a fence, too: see `labs/01-etcd-raft/given/wal/fence.ts`.
  */
-import { readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { LOCK_FILE, type LockHolder, lockFileOf, ownLockText, readLock, readLockFile } from './lock-file.ts'
+import { readdirSync, rmSync } from 'node:fs'
+import {
+  createLockFile,
+  knownSilenceMs,
+  LOCK_FILE,
+  type LockFile,
+  type LockHolder,
+  lockFileOf,
+  readLock,
+  readLockFile,
+  refreshLockFile,
+} from './lock-file.ts'
 
 export const REFRESH_MS = 2_000
 export const WATCH_MS = 60_000
@@ -18,6 +29,8 @@ type LockingProcess = Pick<LockHolder, 'pid' | 'elsewhere'>
 
 export interface Lock {
   release(): void
+  /** Does at once what a timer does regularly. So it calls `onLost` if the lock is gone. */
+  refresh(): void
   /** For a process whose successor is going to remove this lock. */
   stopRefreshing(): void
 }
@@ -33,7 +46,7 @@ export interface LockOptions {
 
 /** The folder must exist. If two processes try at the same moment, both may fail. */
 export async function tryToLock(folder: string, options: LockOptions = {}): Promise<Lock | { holder: LockHolder }> {
-  const { note, isVoid, onLost } = options
+  const { isVoid } = options
   for (const holder of lockHolders(folder).filter((each) => each.elsewhere !== undefined && !isVoid?.(each))) {
     const outcome = await watchLock(folder, holder)
     if (outcome === 'refreshed') return { holder }
@@ -43,7 +56,7 @@ export async function tryToLock(folder: string, options: LockOptions = {}): Prom
   // A process elsewhere may have our id, and then its file has the name of ours.
   const namesake = lockHolders(folder).find((each) => each.pid === process.pid && !isVoid?.(each))
   if (namesake) return { holder: namesake }
-  const lock = holdLock(lockFileOf(folder, process.pid), ownLockText(note), onLost)
+  const lock = holdLock(lockFileOf(folder, process.pid), options)
   for (const pid of lockingPids(folder).filter((each) => each !== process.pid)) {
     const holder = readLock(folder, pid)
     if (holder === 'free') continue
@@ -65,25 +78,26 @@ export function lockHolders(folder: string): LockHolder[] {
     .filter(({ pid, elsewhere }) => pid !== process.pid || elsewhere !== undefined)
 }
 
-/**
- * Finds out whether a holder elsewhere is alive, and tells the user why that takes time. It compares no clocks, because
- * those of two machines may differ.
- */
+/** Finds out whether a holder elsewhere is alive. If that takes time, it tells the user why. */
 export async function watchLock(
   folder: string,
   holder: LockingProcess,
 ): Promise<'refreshed' | 'released' | 'abandoned'> {
   const path = lockFileOf(folder, holder.pid)
-  const first = lastRefresh(path)
-  console.error(
-    `${folder} is locked by ${describeProcess(holder)}, which cannot be seen from here. ` +
-      'Waiting up to a minute for a sign that it still runs …',
-  )
-  for (let waitedMs = 0; waitedMs < WATCH_MS; waitedMs += LOOK_EVERY_MS) {
+  const first = readIfPossible(path)
+  if (!first) return 'released'
+  const remainingMs = WATCH_MS - knownSilenceMs(first)
+  if (remainingMs > 0) {
+    console.error(
+      `${folder} is locked by ${describeProcess(holder)}, which cannot be seen from here. ` +
+        'Waiting up to a minute for a sign that it still runs …',
+    )
+  }
+  for (let waitedMs = 0; waitedMs < remainingMs; waitedMs += LOOK_EVERY_MS) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS))
-    const latest = lastRefresh(path)
-    if (latest === undefined) return 'released'
-    if (latest !== first) return 'refreshed'
+    const latest = readIfPossible(path)
+    if (!latest) return 'released'
+    if (latest.text !== first.text || latest.modifiedMs !== first.modifiedMs) return 'refreshed'
   }
   return 'abandoned'
 }
@@ -92,34 +106,41 @@ export function describeProcess({ pid, elsewhere }: LockingProcess): string {
   return elsewhere === undefined ? `process ${pid}` : `process ${pid} in the container or on the machine "${elsewhere}"`
 }
 
-function holdLock(path: string, text: string, onLost: LockOptions['onLost']): Lock {
-  writeFileSync(path, text)
+function holdLock(path: string, { note, onLost }: LockOptions): Lock {
+  const ownText = createLockFile(path, note)
   const timer = setInterval(refresh, REFRESH_MS).unref()
-  const stopRefreshing = () => clearInterval(timer)
+  let isRefreshing = true
+
+  function stopRefreshing(): void {
+    isRefreshing = false
+    clearInterval(timer)
+  }
 
   /** Only a missing or replaced file is a loss. After any other error, the next refresh may succeed. */
   function isLost(): boolean {
     try {
-      return readLockFile(path).text !== text
+      return !readLockFile(path).text.startsWith(ownText)
     } catch (error) {
       return (error as NodeJS.ErrnoException).code === 'ENOENT'
     }
   }
 
   function refresh(): void {
+    if (!isRefreshing) return
     if (isLost()) {
       stopRefreshing()
       onLost?.()
       return
     }
     try {
-      utimesSync(path, new Date(), new Date())
+      refreshLockFile(path, ownText)
     } catch {
       // The next refresh finds out whether the file is gone.
     }
   }
 
   return {
+    refresh,
     stopRefreshing,
     release() {
       stopRefreshing()
@@ -128,9 +149,9 @@ function holdLock(path: string, text: string, onLost: LockOptions['onLost']): Lo
   }
 }
 
-function lastRefresh(path: string): number | undefined {
+function readIfPossible(path: string): LockFile | undefined {
   try {
-    return readLockFile(path).refreshedMs
+    return readLockFile(path)
   } catch {
     return undefined
   }

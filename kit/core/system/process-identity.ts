@@ -35,6 +35,11 @@ export function isOwnPlace(place: ProcessPlace): boolean {
   return place.host === own.host && place.platform === own.platform
 }
 
+/** Whether that place has our running kernel, as a container on this machine does. Only Linux tells it. */
+export function isOwnBoot({ bootId }: ProcessPlace): boolean {
+  return bootId !== undefined && bootId === ownPlace().bootId
+}
+
 /**
  * Whether that place is this machine before its last restart.
  * @param lastSeenMs when a process there was last known to run. Two machines may have the same name
