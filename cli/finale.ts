@@ -22,7 +22,7 @@ import { obstacleToInstalling, refusalOf } from '#cluster/engine/ensure-docker-e
 import { hasCluster, removeOwnVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { cleanUp } from '#cluster/operations/teardown.ts'
-import { contentsOf, describeHolder, lockCluster } from '#cluster/processes/cluster-lock.ts'
+import { contentsOf, describeHolder, type HeldLock, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { claimDirectory } from '#cluster/small/small-cluster.ts'
 import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
@@ -52,12 +52,12 @@ export async function main(args: string[]): Promise<number> {
   const { name, labs } = parseArgs({ args, options }).values
   const manifest = readShopManifest(repositoryRoot)
   await demandDocker(createEngineClient(), labs)
-  const lockLost = await emptyDirectory(clusterDirectory(name), !labs)
+  const lock = await emptyDirectory(clusterDirectory(name), !labs)
   const cast = await (labs ? castOfLabs : castOfLessons)(repositoryRoot, name, manifest)
   console.log(whoseComponents(cast))
 
   surviveClosedTerminal()
-  const cluster = createCluster({ ...cast.flags, lockLost })
+  const cluster = createCluster({ ...cast.flags, lock })
   const interruption = stopOnSignal(cluster, 'Stopping the cluster …')
   const failure = await Promise.race([
     present(cluster, cast).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
@@ -87,7 +87,7 @@ async function demandDocker(docker: Dockerode, isForLabs: boolean): Promise<void
 }
 
 /** The learner's etcd may not be able to read what ours has written. Only the data of an earlier finale is deleted. */
-async function emptyDirectory(directory: ClusterDirectory, isSmall: boolean): Promise<AbortSignal> {
+async function emptyDirectory(directory: ClusterDirectory, isSmall: boolean): Promise<HeldLock> {
   const { name, root } = directory
   const marker = join(root, 'finale')
   await demandRightsFor(directory)
@@ -107,7 +107,7 @@ async function emptyDirectory(directory: ClusterDirectory, isSmall: boolean): Pr
   for (const path of contentsOf(directory)) rmSync(path, { recursive: true, force: true })
   claimDirectory(directory, isSmall)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
-  return lock.lost
+  return lock
 }
 
 /** Returns why there is no page, or undefined if there is one. */

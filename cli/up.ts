@@ -97,7 +97,7 @@ async function up(flags: UpFlags): Promise<number> {
   }
   // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
   claimDirectory(directory, isAllSmall(flags.small))
-  if (!flags.detach) return bootHere({ ...flags, lockLost: lock.lost })
+  if (!flags.detach) return bootHere({ ...flags, lock })
   lock.stopRefreshing()
   return bootDetached(flags)
 }

@@ -6,6 +6,7 @@ import { demandProgram } from '../images/host-program.ts'
 import type { IpFamilies } from '../network/dual-stack.ts'
 import { checkIpvs } from '../network/node-ipvs.ts'
 import type { ProxyMode } from '../network/proxy-mode.ts'
+import type { HeldLock } from '../processes/cluster-lock.ts'
 import type { ControlSocket } from '../processes/control-socket.ts'
 import type { Supervisor } from '../processes/supervisor.ts'
 import type { SmallLabs } from '../small/small-cluster.ts'
@@ -51,8 +52,8 @@ export interface BootOptions {
   readonly auditPolicyFile?: string | undefined
   /** All components in this process, which must have been started with the same `mine`. */
   readonly inProcess?: boolean | undefined
-  /** Aborts if the caller has lost the cluster's lock. The components are then killed at once. */
-  readonly lockLost?: AbortSignal | undefined
+  /** The caller's lock of the cluster. If it is lost, the components are killed at once. */
+  readonly lock?: HeldLock | undefined
   /** Where `.cluster/` lies; the working directory unless a test says otherwise. */
   readonly base?: string | undefined
 }

@@ -132,7 +132,8 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   boot.journal.wayBack = wayBack
 
   report('components')
-  if (options.lockLost?.aborted) throw new Error(LOCK_IS_GONE)
+  options.lock?.refresh()
+  if (options.lock?.lost.aborted) throw new Error(LOCK_IS_GONE)
   const startedMs = await (host?.now() ?? Date.now())
   await steps.run(() => startComponents(boot, layout, machines))
   const checking = machines.tryPods && steps.run(machines.tryPods)
@@ -157,7 +158,7 @@ function bundleIfNeeded({ options, directory, texts, steps }: Boot): Promise<voi
 function stopWithFolder({ options, directory, steps, giveUp }: Boot): void {
   const timer = setInterval(() => {
     if (isGone(directory.root)) giveUp(folderIsGone(directory))
-    else if (options.lockLost?.aborted) giveUp(LOCK_IS_GONE)
+    else if (options.lock?.lost.aborted) giveUp(LOCK_IS_GONE)
   }, FOLDER_CHECK_MS).unref()
   steps.onStop(() => clearInterval(timer))
 }

@@ -80,11 +80,12 @@ function startProcesses(
       ...(host && { container: host.name }),
     },
     spawn: host?.spawn,
+    checkLock: options.lock?.refresh,
     onExit: (name, how, pauseMs) => journal.noteExit(name, how, pauseMs),
     onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
   })
   steps.onStop(() => supervisor.stop())
-  options.lockLost?.addEventListener('abort', () => supervisor.kill())
+  options.lock?.lost.addEventListener('abort', () => supervisor.kill())
   controlSocket?.onComponentRequest((action, name) => supervisor[`${action}Component`](name))
   controlSocket?.onPowerRequest((power, node) =>
     power === 'off' ? supervisor.powerOff(node) : supervisor.powerOn(node),

@@ -47,6 +47,31 @@ describe('the supervisor', () => {
     expect(readFileSync(directory.logFile('part'), 'utf8')).toContain('was killed by SIGKILL')
   })
 
+  it.each([
+    ['before a component ends', 0],
+    ['in the pause before a restart', 1],
+  ])('neither starts nor records anything if it has lost its lock %s', (_when, checksThatPass) => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const child = Object.assign(new EventEmitter(), { pid: 7, exitCode: null, signalCode: null, kill: vi.fn() })
+    const spawn = vi.fn(() => child)
+    let checks = 0
+    const woken = startSupervisor({
+      directory,
+      components: [{ name: 'part', program: 'etcd', args: [] }],
+      commandFor: () => ['etcd'],
+      about: { runtime: 'fake' },
+      spawn,
+      checkLock() {
+        if (++checks > checksThatPass) woken.kill()
+      },
+    })
+    child.emit('exit', 1, null)
+    vi.runAllTimers()
+    expect(spawn).toHaveBeenCalledOnce()
+    expect(readJsonFile<ClusterState>(directory.stateFile)?.components.part?.restarts).toBe(checksThatPass)
+  })
+
   it('ends its stop even if the end of a killed component is never reported', async () => {
     vi.useFakeTimers()
     onTestFinished(() => void vi.useRealTimers())

@@ -45,6 +45,11 @@ export interface SupervisorOptions {
   readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
   /** Default: on this machine. */
   readonly spawn?: SpawnComponent | undefined
+  /**
+   * Is called before a component's end is recorded, and before it is started again. This process may just have woken
+   * from a long pause, and the cluster may be another's by now. In that case, the function calls `kill`.
+   */
+  readonly checkLock?: (() => void) | undefined
   /** A component has ended by itself, and is started again after the pause. */
   readonly onExit?: (component: string, how: string, pauseMs: number) => void
   /** A log or the state cannot be written, so a component cannot be started again. Default: the error is thrown. */
@@ -84,6 +89,11 @@ export function startSupervisor(options: SupervisorOptions) {
   let stopping = false
 
   const isStopped = (name: string) => keptDown.has(name) && !running.get(name)?.child
+
+  function maySupervise(): boolean {
+    if (!stopping) options.checkLock?.()
+    return !stopping
+  }
 
   function state(): ClusterState {
     const entries = [...running].map(([name, { child, restarts }]) => [
@@ -127,7 +137,7 @@ export function startSupervisor(options: SupervisorOptions) {
     const onSpawn = () => writeJsonFile(directory.stateFile, state())
     const onError = (error: Error) => note(directory, component.name, `could not be started: ${error.message}`)
     const onEnd = (code: number | null, signal: NodeJS.Signals | null) => {
-      if (stopping) return
+      if (!maySupervise()) return
       const isReload = reloading.delete(component.name)
       if (keptDown.has(component.name)) return recordStop(component.name, restarts)
       if (isReload) return start(component, restarts, RESTART_FIRST_MS)
@@ -139,7 +149,7 @@ export function startSupervisor(options: SupervisorOptions) {
       writeJsonFile(directory.stateFile, state())
       const startAgain = () => {
         pauses.delete(component.name)
-        start(component, restarts + 1, Math.min(nextPauseMs * 2, RESTART_LAST_MS))
+        if (maySupervise()) start(component, restarts + 1, Math.min(nextPauseMs * 2, RESTART_LAST_MS))
       }
       pauses.set(component.name, setTimeout(guarded(startAgain), nextPauseMs))
     }
