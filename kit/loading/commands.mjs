@@ -59,16 +59,22 @@ async function compile(root, source, folder) {
   }).finally(() => process.stderr.isTTY && process.stderr.write('\r\u001b[K'))
   // The entry is the first. It must not be there before its parts.
   for (const { path, contents } of files.toReversed()) replaceFile(path, contents)
-  if (files.length > 1) removeOldParts(join(folder, basename(source, '.ts')))
+  const writtenMs = statSync(folder).mtimeMs
+  if (files.length > 1) removeOldParts(join(folder, basename(source, '.ts')), writtenMs)
   return sources
 }
 
-/** A running command may still load parts of the version that it began with. @param {string} folder */
-function removeOldParts(folder) {
+/**
+ * A running command may still load parts of the version that it began with.
+ *
+ * @param {string} folder
+ * @param {number} nowMs by the clock of the file system, which may differ from ours
+ */
+function removeOldParts(folder, nowMs) {
   for (const name of readdirSync(folder)) {
     const path = join(folder, name)
     const savedMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
-    if (Date.now() - savedMs > KEPT_MS) rmSync(path, { force: true })
+    if (nowMs - savedMs > KEPT_MS) rmSync(path, { force: true })
   }
 }
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { writeFiles } from '#tests/testing/small-repository.ts'
 import { compileCommand } from './commands.mjs'
 
@@ -34,6 +34,13 @@ it('A compiled command finds the files beside its sources, and follows every cha
 it('A command is compiled once, also in a folder with an umlaut', async () => {
   const compiled = async () => statSync((await compileCommand(root, join(root, 'cli', 'greet.ts')))!).ino
   expect(await compiled()).toBe(await compiled())
+})
+
+it("A command keeps its parts if our clock is two days ahead of the file system's", async () => {
+  writeFiles(root, { 'cli/greet.ts': "console.log((await import('../name.ts')).name)" })
+  vi.setSystemTime(Date.now() + 48 * 3_600_000)
+  onTestFinished(() => void vi.useRealTimers())
+  expect(await run(root)).toBe('Ada')
 })
 
 it('A syntax error is told with its place', async () => {
