@@ -21,13 +21,17 @@ beforeAll(() => {
   // No test here looks for the machine's engine.
   vi.stubEnv('DOCKER_HOST', `unix://${join(folder.path, 'docker.sock')}`)
 })
-afterEach(() => type(0, 'down', '--delete-data'))
+afterEach(async () => {
+  if (existsSync(directory().stateFile) || (await holderOf(directory()))) await type(0, 'down')
+  rmSync(directory().root, { recursive: true, force: true })
+})
 afterAll(() => {
   vi.unstubAllEnvs()
   folder.remove()
 })
 
 const directory = () => clusterDirectory('default', folder.path)
+const locks = () => readdirSync(directory().root).filter((name) => name.startsWith('.running'))
 
 /** Returns the output of `npm run cluster`. */
 async function type(exitCode: number, ...args: string[]): Promise<string> {
@@ -78,16 +82,31 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     await start.exitCode
   })
 
-  it('gets one supervisor from two starts at once, and its crash does not block the next', async () => {
+  it('gets one supervisor from two starts at once, and a new one after a crash, which gives way to a successor', async () => {
     const starts = [1, 2].map(() => folder.run(['up', '--detach', ...FLAGS]))
     expect((await Promise.all(starts.map(({ exitCode }) => exitCode))).sort()).toEqual([0, 1])
     const { supervisorPid } = readJsonFile<ClusterState>(directory().stateFile)!
-    const locks = () => readdirSync(directory().root).filter((name) => name.startsWith('.running'))
     expect(locks()).toEqual([`.running-${supervisorPid}`])
 
     process.kill(supervisorPid, 'SIGKILL')
     await expect.poll(() => isAlive(supervisorPid)).toBe(false)
-    await type(0, 'up', '--detach', ...FLAGS)
+    const start = folder.run(['up', ...FLAGS])
+    await start.says(/Ready in/)
+    const state = readJsonFile<ClusterState>(directory().stateFile)!
+    expect(locks()).toEqual([`.running-${state.supervisorPid}`])
+
+    process.kill(state.supervisorPid, 'SIGSTOP')
+    rmSync(join(directory().root, `.running-${state.supervisorPid}`))
+    const successor = lockElsewhere()
+    // As a member does that has lost its data. The supervisor must neither record that, nor start it again.
+    process.kill(state.components['etcd-1']!.pid!, 'SIGKILL')
+    process.kill(state.supervisorPid, 'SIGCONT')
+
+    expect(await start.exitCode).toBe(1)
+    expect(start.output()).toContain('was taken over by process 7 in the container or on the machine "devbox"')
+    await expect.poll(() => Object.values(state.components).filter(({ pid }) => isAlive(pid!))).toEqual([])
+    expect(readJsonFile(directory().stateFile)).toEqual(state)
+    rmSync(successor)
     await type(0, 'down')
     expect(locks()).toEqual([])
   })
@@ -105,22 +124,6 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
       clearInterval(refreshing)
       rmSync(path)
     }
-  })
-
-  it('that was taken over during a pause kills its components, and leaves the files alone', async () => {
-    const start = folder.run(['up', ...FLAGS])
-    await start.says(/Ready in/)
-    const state = readJsonFile<ClusterState>(directory().stateFile)!
-    process.kill(state.supervisorPid, 'SIGSTOP')
-    rmSync(join(directory().root, `.running-${state.supervisorPid}`))
-    const successor = lockElsewhere()
-    process.kill(state.supervisorPid, 'SIGCONT')
-
-    expect(await start.exitCode).toBe(1)
-    expect(start.output()).toContain('was taken over by process 7 in the container or on the machine "devbox"')
-    await expect.poll(() => Object.values(state.components).filter(({ pid }) => isAlive(pid!))).toEqual([])
-    expect(readJsonFile(directory().stateFile)).toEqual(state)
-    rmSync(successor)
   })
 
   it('is neither started nor deleted while another command changes it', async () => {

@@ -6,11 +6,11 @@
  */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -25,6 +25,7 @@ import { clusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
 
 const SMALL = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
+const STRICT_UMASK = 0o077
 
 let folder: KitFolder
 let otherDisk: string
@@ -36,10 +37,8 @@ beforeAll(() => {
   // No test here looks for the machine's engine.
   vi.stubEnv('DOCKER_HOST', `unix://${join(folder.path, 'docker.sock')}`)
 })
-afterEach(async () => {
-  if (existsSync(stateFile())) await folder.run(['cluster', 'down']).exitCode
-})
-afterAll(() => {
+afterAll(async () => {
+  await stopCluster()
   vi.unstubAllEnvs()
   folder.remove()
   rmSync(otherDisk, { recursive: true, force: true })
@@ -55,9 +54,20 @@ async function type(exitCode: number, ...args: string[]): Promise<string> {
   return command.output()
 }
 
-async function startAndConnect() {
-  const start = folder.run(['up', '--detach', ...SMALL])
-  expect(await start.exitCode, start.output()).toBe(0)
+async function stopCluster(): Promise<void> {
+  if (!existsSync(stateFile())) return
+  await type(0, 'down')
+  expect(readdirSync(join(otherDisk, 'default')).filter((name) => name.startsWith('.running'))).toEqual([])
+}
+
+/** A start takes seconds, so a test uses the cluster that the one before it has left running. */
+async function connectToCluster(): Promise<ApiClient> {
+  if (!existsSync(stateFile())) {
+    const umask = process.umask(STRICT_UMASK)
+    const start = folder.run(['up', '--detach', ...SMALL])
+    process.umask(umask)
+    expect(await start.exitCode, start.output()).toBe(0)
+  }
   const client = createApiClient(loadKubeconfig(clusterDirectory('default', folder.path).kubeconfig))
   onTestFinished(() => client.close())
   return client
@@ -79,32 +89,8 @@ function refusing(program: string): NodeJS.ProcessEnv {
 
 // The running cluster needs Linux.
 describe.runIf(process.platform === 'linux')('a cluster', () => {
-  it('works on another disk, survives its supervisor, and ends with the terminal window', async () => {
-    const first = folder.run(['up', '--detach', ...SMALL])
-    expect(await first.exitCode, first.output()).toBe(0)
-    const healthy = folder.run(['cluster', 'status'])
-    expect(await healthy.exitCode).toBe(0)
-    expect(healthy.output()).toMatch(/^node-1 +Ready +127\.0\.0\.1/m)
-
-    const { supervisorPid } = state()
-    process.kill(supervisorPid, 'SIGKILL')
-    await expect.poll(() => isRunning(supervisorPid)).toBe(false)
-    const status = folder.run(['cluster', 'status'])
-    expect(await status.exitCode).toBe(1)
-    const before = components()
-    expect(before.length).toBeGreaterThan(0)
-    expect(status.output()).toContain(`${before.length} components are still running`)
-
-    const second = folder.runInTerminal(['up', ...SMALL])
-    await second.says(/Ready/)
-    await expect.poll(components).toHaveLength(before.length)
-    second.process.kill('SIGKILL')
-    await expect.poll(components).toEqual([])
-    await expect.poll(() => existsSync(stateFile())).toBe(false)
-  })
-
   it('keeps a stopped component down until it is started, and says how to reach etcd', async () => {
-    await type(0, 'up', '--detach', ...SMALL)
+    await connectToCluster()
     expect(await type(1, 'stop')).toContain('To stop the whole cluster, use "down".')
     expect(await type(1, 'stop', 'apiserver')).toContain('It has etcd-1, kube-apiserver,')
 
@@ -130,7 +116,7 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
   })
 
   it('switches a node off and on, and its simulated pods follow their restart policies', async () => {
-    const client = await startAndConnect()
+    const client = await connectToCluster()
     const namespace = 'default'
     for (const restartPolicy of ['Always', 'Never']) {
       const metadata = { namespace, name: restartPolicy.toLowerCase(), labels: { test: 'power' } }
@@ -152,6 +138,66 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     await type(0, 'start', 'node-1')
     await expect.poll(pods).toEqual(['Running 1', 'Failed 0'])
   })
+
+  it("lets pods of any user read their volumes, whatever the user's umask is", async () => {
+    const client = await connectToCluster()
+    const items = [{ path: 'deep/name', fieldRef: { fieldPath: 'metadata.name' } }]
+    const { metadata } = await client.create<Pod>(resources.pods, {
+      metadata: { name: 'reader', namespace: 'default' },
+      spec: {
+        containers: [{ name: 'main', image: 'demo:1', volumeMounts: [{ name: 'facts', mountPath: '/facts' }] }],
+        volumes: [{ name: 'facts', downwardAPI: { items } }],
+      },
+    })
+    const volume = volumeDir(clusterDirectory('default', folder.path).kubeletFolder('node-1'), metadata.uid, 'facts')
+    await expect.poll(() => existsSync(join(volume, 'deep'))).toBe(true)
+    expect(statSync(join(volume, 'deep')).mode & 0o777).toBe(0o755)
+  })
+
+  it.each([false, true])(
+    'gives a node its true podCIDR, with its labels and taints (only kubelets create Nodes: %s)',
+    async (onlyKubelets) => {
+      const client = await connectToCluster()
+      await folder.run(['cluster', 'stop', 'kubelet-node-1']).exitCode
+      const metadata = { name: 'node-1', labels: { disk: 'ssd' } }
+      const taint = { key: 'team', effect: 'PreferNoSchedule' }
+      await client.delete(resources.nodes, { name: 'node-1' })
+      await client.create<Node>(resources.nodes, { metadata, spec: { podCIDR: '172.31.1.0/24', taints: [taint] } })
+      if (onlyKubelets) await letOnlyKubeletsCreateNodes(client)
+      await stopCluster()
+
+      const node = await (await connectToCluster()).get<Node>(resources.nodes, { name: 'node-1' })
+      expect(node).toMatchObject({ metadata, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'] } })
+      expect(node.spec?.taints).toContainEqual(taint)
+    },
+  )
+
+  it('works on another disk, survives its supervisor, and ends with the terminal window', async () => {
+    await connectToCluster()
+    const healthy = folder.run(['cluster', 'status'])
+    expect(await healthy.exitCode).toBe(0)
+    expect(healthy.output()).toMatch(/^node-1 +Ready +127\.0\.0\.1/m)
+
+    const { supervisorPid } = state()
+    process.kill(supervisorPid, 'SIGKILL')
+    await expect.poll(() => isRunning(supervisorPid)).toBe(false)
+    const status = folder.run(['cluster', 'status'])
+    expect(await status.exitCode).toBe(1)
+    const before = components()
+    expect(before.length).toBeGreaterThan(0)
+    expect(status.output()).toContain(`${before.length} components are still running`)
+
+    const second = folder.runInTerminal(['up', ...SMALL])
+    await second.says(/Ready/)
+    await expect.poll(components).toHaveLength(before.length)
+    second.process.kill('SIGKILL')
+    await expect.poll(components).toEqual([])
+    await expect.poll(() => existsSync(stateFile())).toBe(false)
+  })
+})
+
+describe.runIf(process.platform === 'linux')('a start', () => {
+  beforeEach(stopCluster)
 
   it('says Ready only when the controllers have begun', async () => {
     const directory = clusterDirectory('late', folder.path)
@@ -189,48 +235,14 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(start.output()).not.toMatch(/^✔ etcd/m)
   })
 
-  it('stays up, but is not called Ready, if the scheduler keeps exiting', async () => {
+  it('leaves the cluster up, but does not call it Ready, if the scheduler keeps exiting', async () => {
     const start = folder.run(['up', '--detach', ...SMALL], refusing('kube-scheduler'))
     expect(await start.exitCode, start.output()).toBe(0)
     expect(start.output()).toMatch(/kube-scheduler keeps exiting.*\n +Node refuses an option\./)
     expect(start.output()).not.toContain('Ready')
   })
 
-  it.each([false, true])(
-    'gives a node its true podCIDR, with its labels and taints (only kubelets create Nodes: %s)',
-    async (onlyKubelets) => {
-      const client = await startAndConnect()
-      await folder.run(['cluster', 'stop', 'kubelet-node-1']).exitCode
-      const metadata = { name: 'node-1', labels: { disk: 'ssd' } }
-      const taint = { key: 'team', effect: 'PreferNoSchedule' }
-      await client.delete(resources.nodes, { name: 'node-1' })
-      await client.create<Node>(resources.nodes, { metadata, spec: { podCIDR: '172.31.1.0/24', taints: [taint] } })
-      if (onlyKubelets) await letOnlyKubeletsCreateNodes(client)
-      await folder.run(['cluster', 'down']).exitCode
-
-      const node = await (await startAndConnect()).get<Node>(resources.nodes, { name: 'node-1' })
-      expect(node).toMatchObject({ metadata, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'] } })
-      expect(node.spec?.taints).toContainEqual(taint)
-    },
-  )
-
-  it("lets pods of any user read their volumes, whatever the user's umask is", async () => {
-    const umask = process.umask(0o077)
-    const client = await startAndConnect().finally(() => process.umask(umask))
-    const items = [{ path: 'deep/name', fieldRef: { fieldPath: 'metadata.name' } }]
-    const { metadata } = await client.create<Pod>(resources.pods, {
-      metadata: { name: 'reader', namespace: 'default' },
-      spec: {
-        containers: [{ name: 'main', image: 'demo:1', volumeMounts: [{ name: 'facts', mountPath: '/facts' }] }],
-        volumes: [{ name: 'facts', downwardAPI: { items } }],
-      },
-    })
-    const volume = volumeDir(clusterDirectory('default', folder.path).kubeletFolder('node-1'), metadata.uid, 'facts')
-    await expect.poll(() => existsSync(join(volume, 'deep'))).toBe(true)
-    expect(statSync(join(volume, 'deep')).mode & 0o777).toBe(0o755)
-  })
-
-  it('is removed after Ctrl-C during a start in the background', async () => {
+  it('in the background leaves nothing after Ctrl-C', async () => {
     // Without a kubelet, no node becomes ready. So the start cannot end before the signal comes.
     const starting = folder.run(['up', '--detach', ...SMALL, '--without', 'kubelet'])
     await expect.poll(() => existsSync(stateFile())).toBe(true)
@@ -255,6 +267,7 @@ async function letOnlyKubeletsCreateNodes(client: ApiClient): Promise<void> {
 }
 
 it('an etcd that does not answer is named', async () => {
+  await stopCluster()
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
   const client = connect((server.address() as AddressInfo).port, '127.0.0.1')
