@@ -64,9 +64,11 @@ import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { isUsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './up/cluster-options.ts'
+import { type CompletedStart, withDataFlags } from './up/data-flags.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { giveUpWaiting, stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, ownCodeLines, type StartupResult, sayHowToUse } from './up/messages.ts'
@@ -97,7 +99,11 @@ async function up(flags: UpFlags): Promise<number> {
   }
   // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
   claimDirectory(directory, isAllSmall(flags.small))
-  if (!flags.detach) return bootHere({ ...flags, lock })
+  // The start that has spawned this process has kept --detach for itself.
+  const typed = withDataFlags(directory, typedStart([...process.argv.slice(2), ...(process.send ? ['--detach'] : [])]))
+  // The start may fail for that reason, so this cannot wait until the cluster is ready.
+  if (typed.warning) console.error(`${paint.open(typed.warning)}\n`)
+  if (!flags.detach) return bootHere({ ...flags, lock }, typed)
   lock.stopRefreshing()
   return bootDetached(flags)
 }
@@ -113,7 +119,7 @@ async function whyNotAgain(directory: ClusterDirectory, holder: Holder): Promise
   ].join('\n')
 }
 
-async function bootHere(flags: UpFlags): Promise<number> {
+async function bootHere(flags: UpFlags, { start, warning }: CompletedStart): Promise<number> {
   process.on('SIGTERM', giveUpWaiting)
   // With --detach, another process needs them.
   const { createCluster } = await import('#cluster/boot/boot.ts')
@@ -124,11 +130,9 @@ async function bootHere(flags: UpFlags): Promise<number> {
   const interruption = stopOnSignal(cluster)
   process.off('SIGTERM', giveUpWaiting)
   const starter = starterOf(interruption)
-  // The start that has spawned this process has kept --detach for itself.
-  const typed = typedStart([...process.argv.slice(2), ...(process.send ? ['--detach'] : [])])
   const untilStopped = async () => {
     const exitCode = await interruption.exitCode
-    if (exitCode === AFTER_CTRL_C) console.error(`To continue with this cluster: ${commandOf(typed)}`)
+    if (exitCode === AFTER_CTRL_C) console.error(`To continue with this cluster: ${commandOf(start)}`)
     return exitCode
   }
   let failure: string | undefined
@@ -153,8 +157,9 @@ async function bootHere(flags: UpFlags): Promise<number> {
     await cluster.stop()
     return 1
   }
-  const outcome = { tookMs: Date.now() - startedMs, ...findings }
-  recordTypedStart(cluster.directory, typed)
+  const limits = warning ? [...findings.limits, warning] : findings.limits
+  const outcome = { tookMs: Date.now() - startedMs, faults: findings.faults, limits }
+  recordTypedStart(cluster.directory, start)
   starter.tell({ ready: true, outcome })
   sayHowToUse(cluster.directory, flags, outcome)
   return untilStopped()

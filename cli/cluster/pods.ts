@@ -46,8 +46,10 @@ export async function journey(
   pod: string,
   { name, namespace, output }: { name: string; namespace: string; output?: string },
 ): Promise<void> {
-  if (hasSmallData(clusterDirectory(name)))
-    throw new Error('The small components record no journey. It needs the big ones: npm start -- --trace')
+  if (hasSmallData(clusterDirectory(name))) {
+    const start = startCommand(clusterDirectory('default'), ['--trace'])
+    throw new Error(`The small components record no journey. It needs the big ones: ${start}`)
+  }
   const podName = podNameOf(pod)
   const { journeyOf } = await import('#pages/journey/journey-of.ts')
   const { renderJourney } = await import('#pages/journey/render-journey.ts')

@@ -1,7 +1,8 @@
 /** The Docker engine: whether it answers, where the components will run, and what is in their way. */
+
 import { existsSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { clusterDirectories } from '#cluster/data/cluster-directory.ts'
+import { clusterDirectories, clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { isEngineHere } from '#cluster/engine/engine-place.ts'
 import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/engine/ensure-docker-engine.ts'
@@ -9,6 +10,7 @@ import { accessToEngine, problemWithSocket, REFUSAL } from '#cluster/host/engine
 import { baseImage, hasHostImage } from '#cluster/host/host-image.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
+import { startCommand } from '#cluster/processes/start-command.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { isPodman } from '#kubelet/given/docker/docker-client.ts'
 import { type EngineInfo, engineMemory, productOf } from './engine-facts.ts'
@@ -16,7 +18,7 @@ import { disk, type Finding, rights } from './machine.ts'
 import { pods } from './pods.ts'
 
 const WHAT = 'Docker engine'
-const WITHOUT_ENGINE = 'You can also start a cluster without Docker: npm start -- --runtime fake'
+const WITHOUT_ENGINE = `You can also start a cluster without Docker: ${startCommand(clusterDirectory('default'), ['--runtime fake'])}`
 
 export async function engine(): Promise<Finding[]> {
   const docker = createEngineClient()

@@ -83,7 +83,7 @@ export function memory(): Finding {
   const freeMib = Math.floor(availableMemoryBytes() / MIB)
   const finding = { what: 'Memory', found: `about ${freeMib} MiB available` }
   if (freeMib >= NEEDED_MEMORY_MIB) return { ...finding, verdict: 'fine' }
-  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB; npm start -- --nodes 1 --etcd-members 1 needs less.`
+  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB. With --nodes 1 --etcd-members 1, it needs less.`
   return { ...finding, verdict: 'limited', remedy }
 }
 

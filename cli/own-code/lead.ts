@@ -19,7 +19,7 @@ import {
   readProgress,
   type StepProgress,
 } from '#course/runner/session/next-step.ts'
-import { runningCluster } from '#course/runner/session/running-cluster.ts'
+import { runningCluster, startCommands } from '#course/runner/session/running-cluster.ts'
 import { PAGE_WIDTH } from '#course/terminal/layout.ts'
 import type { Paint } from '#course/terminal/paint.ts'
 
@@ -76,7 +76,13 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
   const cluster = await runningCluster(root, directory)
   const ending = endOfCore(
     lab,
-    { nextLab, labs: readCatalog(root), cluster, experiment: experiment.length > 0 ? step : undefined },
+    {
+      nextLab,
+      labs: readCatalog(root),
+      cluster,
+      start: startCommands(root),
+      experiment: experiment.length > 0 ? step : undefined,
+    },
     paint,
     PAGE_WIDTH,
   )

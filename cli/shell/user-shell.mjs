@@ -1,5 +1,7 @@
 /** Commands for the user to type, in the form that their shell takes. Plain JavaScript, because start.mjs needs it. */
 
+const PLAIN_WORD = /^[\w./:@,-]+$/
+
 /** Git Bash sets SHELL. On Windows, PowerShell is the usual shell. */
 export function isWindowsShell(platform = process.platform, environment = process.env) {
   return platform === 'win32' && !environment.SHELL
@@ -7,13 +9,23 @@ export function isWindowsShell(platform = process.platform, environment = proces
 
 /** @param {string} name @param {string} value */
 export function setVariable(name, value, isWindows = isWindowsShell()) {
-  if (isWindows) return `$env:${name} = '${value.replaceAll("'", "''")}'`
-  return `export ${name}=${shellWord(value)}`
+  if (isWindows) return `$env:${name} = ${quotedForPowerShell(value)}`
+  return `export ${name}=${bashWord(value)}`
 }
 
-/** One word for bash and zsh, in quotes if it needs them. @param {string} value */
+/** One word for the user's shell, in quotes if it needs them. @param {string} value */
 export function shellWord(value) {
-  return /^[\w./:@,-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`
+  return isWindowsShell() && !PLAIN_WORD.test(value) ? quotedForPowerShell(value) : bashWord(value)
+}
+
+/** @param {string} value */
+function bashWord(value) {
+  return PLAIN_WORD.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`
+}
+
+/** @param {string} value */
+function quotedForPowerShell(value) {
+  return `'${value.replaceAll("'", "''")}'`
 }
 
 /** @param {string} name */

@@ -46,12 +46,6 @@ export function labAfter(labs: readonly Lab[], lab: Lab): Lab | undefined {
   return ordered[ordered.findIndex(({ number }) => number === lab.number) + 1]
 }
 
-/** Runs the learner's code of these labs in a real cluster. */
-export function startCommand(...labs: readonly Lab[]): string {
-  const numbers = labs.map(({ number }) => number).sort()
-  return `npm start -- --mine ${numbers.join()} --watch`
-}
-
 /** An edition may have fewer labs. */
 export function allCoresDone({ length }: readonly Lab[]): string {
   if (length <= 2) return `You have finished ${length === 1 ? 'the core' : 'both cores'} of this course.`

@@ -12,28 +12,62 @@ export interface TypedStart {
   readonly hasSudo: boolean
 }
 
-/** `--watch` needs the terminal, and restarts single processes. */
-const REPLACED_BY_WATCH = /^--(mine|watch|detach|in-process)\b/
+/** The recorded flags that a start with this flag would refuse. */
+const EXCLUDED_BY: Readonly<Record<string, RegExp>> = {
+  '--watch': /^--(detach|in-process)$/,
+  '--detach': /^--watch$/,
+  '--trace': /^--(small|in-process)\b/,
+  '--runtime fake': /^--cloud$/,
+}
+
+/** With these, a start may not run the steps of the learner's labs. */
+const WITHOUT_LABS = /^--(small|without)\b/
 
 export function recordTypedStart(directory: ClusterDirectory, start: TypedStart): void {
   writeJsonFile(recordFile(directory), start)
 }
 
-/**
- * As it was typed when the cluster last became ready.
- * @param watchedLabs the command runs the learner's code of these labs under `--watch`, instead of what it ran
- */
-export function startCommand(directory: ClusterDirectory, watchedLabs?: readonly number[]): string {
+/** As it was typed when the cluster last became ready, with the flags that `data-flags.ts` has kept. */
+export function recordedStart(directory: ClusterDirectory): TypedStart {
   const recorded = readJsonFile<TypedStart>(recordFile(directory))
-  const start = Array.isArray(recorded?.flags) ? recorded : startFromState(directory)
-  if (!watchedLabs) return commandOf(start)
-  const others = start.flags.filter((flag) => !REPLACED_BY_WATCH.test(flag))
-  return commandOf({ ...start, flags: [`--mine ${watchedLabs.join()}`, '--watch', ...others] })
+  return Array.isArray(recorded?.flags) ? withNameOf(directory, recorded) : startFromState(directory)
+}
+
+/** @param wanted flags such as "--nodes 1". They replace the recorded ones with their names */
+export function startCommand(directory: ClusterDirectory, wanted: readonly string[] = []): string {
+  return commandOf(withFlags(recordedStart(directory), wanted))
+}
+
+/** The command runs the learner's code of these labs under `--watch`, instead of what the cluster ran. */
+export function watchCommand(directory: ClusterDirectory, labs: readonly number[]): string {
+  const { flags, hasSudo } = recordedStart(directory)
+  const start = { flags: flags.filter((flag) => !WITHOUT_LABS.test(flag)), hasSudo }
+  return commandOf(withFlags(start, [`--mine ${[...labs].sort().join()}`, '--watch']))
+}
+
+/** "--nodes" for "--nodes 3". */
+export function nameOfFlag(flag: string): string {
+  return flag.split(' ')[0]!
 }
 
 export function commandOf({ flags, hasSudo }: TypedStart): string {
   const command = flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
   return hasSudo ? withSudo(command) : command
+}
+
+function withFlags({ flags, hasSudo }: TypedStart, wanted: readonly string[]): TypedStart {
+  const isReplaced = (flag: string) =>
+    wanted.some((each) => nameOfFlag(each) === nameOfFlag(flag) || EXCLUDED_BY[each]?.test(flag))
+  return { flags: [...wanted, ...flags.filter((flag) => !isReplaced(flag))], hasSudo }
+}
+
+/** The folder may be a copy, whose record names the original. */
+function withNameOf({ name }: ClusterDirectory, { flags, hasSudo }: TypedStart): TypedStart {
+  const ownFlag = `--name ${name}`
+  if (flags.includes(ownFlag)) return { flags, hasSudo }
+  const others = flags.filter((flag) => nameOfFlag(flag) !== '--name')
+  const usualName = flags.some((flag) => /^--small( all)?$/.test(flag)) ? SMALL_CLUSTER : 'default'
+  return { flags: name === usualName ? others : [...others, ownFlag], hasSudo }
 }
 
 /** For a cluster that version 1.4 or earlier has started, or that has never been ready. */
@@ -51,6 +85,6 @@ function startFromState(directory: ClusterDirectory): TypedStart {
   return { flags, hasSudo: isCriRuntime(runtime) && isUnderSudo() }
 }
 
-function recordFile({ root }: ClusterDirectory): string {
+export function recordFile({ root }: ClusterDirectory): string {
   return join(root, 'typed-start.json')
 }

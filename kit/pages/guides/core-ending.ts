@@ -3,7 +3,7 @@
  * `site/page/progress.ts` fills in how far they are.
  */
 import type { Lab } from '#course/catalog.ts'
-import { coreSteps, FINALE_OF_LABS, labAfter, startCommand } from '#course/core.ts'
+import { coreSteps, FINALE_OF_LABS, labAfter } from '#course/core.ts'
 import { type Book, readingPage } from '../book/book.ts'
 import type { LabContent } from '../course-data/lab-data.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -36,7 +36,7 @@ export function coreEnding(
 <p class="if-finished">${escapeHtml(lab.core.built)} You have written ${parts.length} functions, which earn ${points} points.</p>
 ${clusterOfLabs(labs)}
 <h2>Watch your code in a real cluster</h2>
-<p>With <a href="browser.html#your-work">your work in the kit</a> on your machine, <code>${startCommand(lab)}</code> runs
+<p>With <a href="browser.html#your-work">your work in the kit</a> on your machine, <code>npm start -- --mine ${lab.number} --watch</code> runs
 it in a real cluster, and <a href="own-code.html">loads each file that you save</a>.
 It needs kubectl, and either Docker or the flag <code>--runtime fake</code>, which simulates the containers.
 Type all other commands in a second terminal, after the line with <code>KUBECONFIG</code> that the start prints.</p>

@@ -1,6 +1,5 @@
 /** The two moments of a lab's first task that get a report of their own: before it is begun, and when it is done. */
 import type { FirstTask, Lab, Step } from '../../catalog.ts'
-import { startCommand } from '../../core.ts'
 import { firstTaskSentence } from '../../first-task.ts'
 import { padEnd } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -10,7 +9,7 @@ import type { Row } from './difference.ts'
 import type { Block } from './failure-report.ts'
 import { printedLines } from './printed-output.ts'
 import { testFilesRow } from './test-rows.ts'
-import type { RunningCluster } from './what-next.ts'
+import type { Clusters } from './what-next.ts'
 
 const COMMAND_WIDTH = 31
 
@@ -18,7 +17,7 @@ const COMMAND_WIDTH = 31
 export function firstTaskBlocks(
   outcome: StepOutcome,
   task: FirstTask,
-  cluster: RunningCluster | undefined,
+  clusters: Clusters,
   paint: Paint,
   watching: boolean,
 ): Block[] {
@@ -28,7 +27,7 @@ export function firstTaskBlocks(
   const rows: Row[] = [
     ['Write', [paint.strong(part.symbol), placeOf(part, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'read this first', paint),
-    ...clusterRows(lab, cluster, paint),
+    ...clusterRows(lab, clusters, paint),
     watching ? ['Test it', 'Save the file, and the tests run.'] : watch,
     testFilesRow(outcome, paint),
     ['If stuck', watching ? 'Press h for a hint.' : [paint.link(`npm run hint ${step.id}`)]],
@@ -68,25 +67,26 @@ export function cureOf({ core }: Lab, { id }: Step, paint: Paint): string {
 export function onwardRows(
   { lab, step }: StepOutcome,
   nextLab: Lab | undefined,
-  cluster: RunningCluster | undefined,
+  clusters: Clusters,
   paint: Paint,
 ): Row[] {
   const otherTask = nextLab?.core.firstTask ? [nextLab] : []
   return [
     ['The cure', [cureOf(lab, step, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'explains the whole step', paint),
-    ...clusterRows(lab, cluster, paint),
+    ...clusterRows(lab, clusters, paint),
     ...otherTask.map(({ number }) => commandRow('Or', `npm run lab ${number}`, "the next lab's first task", paint)),
   ]
 }
 
-function clusterRows(lab: Lab, cluster: RunningCluster | undefined, paint: Paint): Row[] {
+function clusterRows(lab: Lab, { cluster, start }: Clusters, paint: Paint): Row[] {
   const needs = lab.core.firstTask?.clusterNeeds
-  return needs && !cluster ? [commandRow('See it run', startCommand(lab), `optional; needs ${needs}`, paint)] : []
+  if (!needs || cluster) return []
+  return [commandRow('See it run', start.watching([lab.number]), `optional; needs ${needs}`, paint)]
 }
 
 function commandRow(label: string, command: string, remark: string, paint: Paint): Row {
-  return [label, [`${padEnd(paint.link(command), COMMAND_WIDTH)}${remark}`]]
+  return [label, [`${padEnd(paint.link(command), COMMAND_WIDTH - 1)} ${remark}`]]
 }
 
 function placeOf({ file, line }: Part, paint: Paint): string {

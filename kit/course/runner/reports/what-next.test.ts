@@ -1,11 +1,18 @@
-import { describe, expect, it } from 'vitest'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { clusterDirectory, createDirectories } from '#cluster/data/cluster-directory.ts'
+import { recordTypedStart } from '#cluster/processes/start-command.ts'
 import { readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
+import { startCommands } from '../session/running-cluster.ts'
 import { endOfCore, endOfSmallComponent, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
 const labs = readCatalog()
+const start = startCommands('/a/folder/without/clusters')
 
 describe.each(labs)('lab $number', (lab) => {
   const core = coreSteps(lab)
@@ -23,11 +30,11 @@ describe.each(labs)('lab $number', (lab) => {
     startWith: (more) => `npm start with ${more.join()}`,
   })
   const ending = (cluster?: RunningCluster) =>
-    endOfCore(lab, { nextLab, labs, cluster, experiment: core.at(-1) }, paint, 76)
+    endOfCore(lab, { nextLab, labs, cluster, start, experiment: core.at(-1) }, paint, 76)
 
   it('leads from a step to its experiment and to the next step, and offers a cluster only if none runs', () => {
     const end = (cluster?: RunningCluster) =>
-      endOfStep(lab, core[0]!, { nextStep: core[1], cluster, experiment: core[0] }, paint, false).join('\n')
+      endOfStep(lab, core[0]!, { nextStep: core[1], cluster, start, experiment: core[0] }, paint, false).join('\n')
     expect(end()).toContain(`Next: npm run lab ${core[1]!.id} `)
     expect(end()).toContain(`npm run guide ${core[0]!.id} see`)
     expect(end()).toContain('npm start')
@@ -36,8 +43,8 @@ describe.each(labs)('lab $number', (lab) => {
 
   it('offers the small cluster only if it does not run', () => {
     const step = lab.steps.find(({ whole, star }) => whole && !star)!
-    expect(endOfSmallComponent(lab, step, false, paint).join()).toContain(`npm start -- --small --mine ${lab.number}`)
-    expect(endOfSmallComponent(lab, step, true, paint).join()).not.toContain('npm start')
+    expect(endOfSmallComponent(lab, step, start, paint).join()).toContain(`npm start -- --small --mine ${lab.number}`)
+    expect(endOfSmallComponent(lab, step, undefined, paint).join()).not.toContain('npm start')
   })
 
   it('ends its core with what one has built, the command that runs it, and what comes next', () => {
@@ -62,13 +69,40 @@ describe.each(labs)('lab $number', (lab) => {
 
 it("shows a teacher's own edit at the end of a core", () => {
   const lab = { ...labs[0]!, core: { ...labs[0]!.core, edit: 'Remove a line.' } }
-  const lines = endOfCore(lab, { nextLab: undefined, labs, cluster: undefined, experiment: undefined }, paint, 76)
+  const lines = endOfCore(
+    lab,
+    { nextLab: undefined, labs, cluster: undefined, start, experiment: undefined },
+    paint,
+    76,
+  )
   expect(lines).toContain('Try it  Remove a line.')
   expect(lines.join(' ')).not.toContain('See it')
 })
 
 it('says first that all cores are finished, whichever was the last, and leads to the finale', () => {
-  const lines = endOfCore(labs[3]!, { nextLab: undefined, labs, cluster: undefined, experiment: undefined }, paint, 76)
+  const lines = endOfCore(
+    labs[3]!,
+    { nextLab: undefined, labs, cluster: undefined, start, experiment: undefined },
+    paint,
+    76,
+  )
   expect(lines[0]).toBe('You have finished all six cores.')
   expect(lines.join('\n')).toMatch(/^Next +npm run finale -- --labs /m)
+})
+
+it('offers to start a stopped cluster with the flags that it had', () => {
+  const root = mkdtempSync(join(tmpdir(), 'what-next-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  const directory = clusterDirectory('default', root)
+  createDirectories(directory)
+  recordTypedStart(directory, { flags: ['--encryption-provider-config keys.yaml', '--detach'], hasSudo: false })
+  const after = { nextLab: labs[3], labs, cluster: undefined, start: startCommands(root), experiment: undefined }
+  expect(
+    endOfCore(labs[2]!, after, paint, 76)
+      .join('\n')
+      .match(/npm start.*yaml/g),
+  ).toEqual([
+    'npm start -- --mine 3 --watch --encryption-provider-config keys.yaml',
+    'npm start -- --mine 3,4 --watch --encryption-provider-config keys.yaml',
+  ])
 })

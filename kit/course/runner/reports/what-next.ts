@@ -1,14 +1,6 @@
 /** What lies ahead: after a lab's first task, and after a step, a core or a lab that passes. */
 import type { Lab, Step } from '../../catalog.ts'
-import {
-  allCoresDone,
-  coreSteps,
-  FINALE_OF_LABS,
-  isInCore,
-  startCommand,
-  timeOf,
-  wholeComponentOf,
-} from '../../core.ts'
+import { allCoresDone, coreSteps, FINALE_OF_LABS, isInCore, timeOf, wholeComponentOf } from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
@@ -26,9 +18,21 @@ export interface RunningCluster {
   startWith(labs: readonly number[]): string
 }
 
-/** What the advice after a step depends on. */
-export interface Onward {
+/** The commands that start the learner's clusters, with the flags that these had before. */
+export interface StartCommands {
+  /** With the learner's code of these labs. */
+  watching(labs: readonly number[]): string
+  /** @param mine as `--mine` takes it */
+  small(mine: string): string
+}
+
+export interface Clusters {
   readonly cluster: RunningCluster | undefined
+  readonly start: StartCommands
+}
+
+/** What the advice after a step depends on. */
+export interface Onward extends Clusters {
   /** The step to whose experiment it points. */
   readonly experiment: Step | undefined
 }
@@ -50,7 +54,7 @@ export function restOfLab(lab: Lab, paint: Paint): string[] {
 
 export function endOfCore(
   lab: Lab,
-  { nextLab, labs, cluster, experiment }: AfterCore,
+  { nextLab, labs, cluster, start, experiment }: AfterCore,
   paint: Paint,
   width: number,
 ): string[] {
@@ -58,8 +62,8 @@ export function endOfCore(
   const offer = (label: string, command: string, text: string) =>
     row(label, `${padEnd(paint.link(command), FINALE_OF_LABS.length)} ${text}`)
   const rows: string[] = []
-  const start = nextLab ? startCommand(lab) : startCommand(...labs)
-  if (!cluster) rows.push(row('Run it', `${paint.link(start)}   needs Docker and kubectl`))
+  const finished = nextLab ? [lab.number] : labs.map(({ number }) => number)
+  if (!cluster) rows.push(row('Run it', `${paint.link(start.watching(finished))}   needs Docker and kubectl`))
   else if (!isWatching(cluster, lab))
     rows.push(row('Run it', stopFirst(cluster)), row('', paint.link(cluster.startWith([lab.number]))))
   if (experiment) rows.push(offer('See it', experimentCommand(experiment), 'shows the experiment of this step'))
@@ -68,7 +72,8 @@ export function endOfCore(
   if (nextLab) rows.push(offer('Next', `npm run lab ${nextLab.number}`, nextLab.title))
   else rows.push(offer('Next', FINALE_OF_LABS, FINALE_TEXT))
   if (nextLab && !isWatching(cluster, nextLab)) {
-    const command = cluster?.startWith([lab.number, nextLab.number]) ?? startCommand(lab, nextLab)
+    const both = [lab.number, nextLab.number]
+    const command = cluster?.startWith(both) ?? start.watching(both)
     const stop = cluster ? ` ${stopFirst(cluster)}` : ''
     const text = `Your code of lab ${lab.number} can keep running beside that of lab ${nextLab.number}.${stop}`
     rows.push(...[...wrap(text, width - 8), paint.link(command)].map((line) => row('', line)))
@@ -87,14 +92,16 @@ export function endOfCore(
 export function endOfLab(
   lab: Lab,
   outcomes: readonly StepOutcome[],
-  cluster: RunningCluster | undefined,
+  { cluster, start }: Clusters,
   paint: Paint,
 ): string[] {
   const star = outcomes.some(({ step }) => step.star) ? [paint.quiet(STAR)] : []
   if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...star]
   return [
     `${paint.good(`All ${outcomes.length} steps pass:`)} ${scoreOf(outcomes)}.`,
-    ...(cluster ? [] : [`${paint.link(startCommand(lab))} starts a cluster that runs your code of this lab.`]),
+    ...(cluster
+      ? []
+      : [`${paint.link(start.watching([lab.number]))} starts a cluster that runs your code of this lab.`]),
     ...star,
   ]
 }
@@ -103,7 +110,7 @@ export function endOfLab(
 export function endOfStep(
   lab: Lab,
   step: Step,
-  { nextStep, cluster, experiment }: Onward & { readonly nextStep: Step | undefined },
+  { nextStep, cluster, start, experiment }: Onward & { readonly nextStep: Step | undefined },
   paint: Paint,
   watching: boolean,
 ): string[] {
@@ -117,16 +124,17 @@ export function endOfStep(
     ...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]),
     ...(experiment ? [experimentOffer(experiment, paint)] : []),
     explanationOffer(step, paint),
-    ...(cluster ? [] : [`${paint.link(startCommand(lab))} runs your code in a real cluster.`]),
+    ...(cluster ? [] : [`${paint.link(start.watching([lab.number]))} runs your code in a real cluster.`]),
   ]
 }
 
-export function endOfSmallComponent(lab: Lab, step: Step, hasSmallCluster: boolean, paint: Paint): string[] {
+/** @param start undefined if the small cluster is running */
+export function endOfSmallComponent(lab: Lab, step: Step, start: StartCommands | undefined, paint: Paint): string[] {
   const passes = paint.good(`Step ${step.id} passes.`)
   if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
-  const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
-  const offersStart = !step.star && !hasSmallCluster
-  return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(offersStart ? [start] : [])]
+  const next = `${passes}   ${paint.link('npm run lab small')} shows what is next.`
+  if (step.star || !start) return [next]
+  return [next, `${paint.link(start.small(String(lab.number)))} starts a cluster that runs it.`]
 }
 
 export function experimentOffer(step: Step, paint: Paint): string {

@@ -32,7 +32,7 @@ import { judgeSteps } from './judge-steps.ts'
 import { prepareVerdicts } from './known-verdicts.ts'
 import { chooseNext, firstOpen, labsWithOpenCore, progressOf } from './next-step.ts'
 import { createResultCache } from './result-cache.ts'
-import { isSmallClusterRunning } from './running-cluster.ts'
+import { isSmallClusterRunning, startCommands } from './running-cluster.ts'
 import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. @param runsAllTests also the slow tests of steps whose quick ones fail */
@@ -220,7 +220,7 @@ async function nextOnShortPath(
   const steps = outcomes.map(({ step }) => step).filter(({ star }) => !star)
   const next = firstOpen(steps, outcomes.map(progressOf))?.step
   if (next) return stepLines(next, next.title, paint)
-  const start = ` ${paint.link('npm start -- --small --mine all')} starts your cluster.`
+  const start = ` ${paint.link(startCommands(root).small('all'))} starts your cluster.`
   return [`  ${paint.good('Every step passes.')}${(await isSmallClusterRunning(root)) ? '' : start}`]
 }
 

@@ -1,10 +1,23 @@
-/** Advice must not offer a cluster that is running already, so it asks here first. */
-import { type ClusterDirectory, clusterDirectories, nameFlag } from '#cluster/data/cluster-directory.ts'
+/** Advice must not offer a cluster that is running already, or forget the flags of one that is not. So it asks here. */
+import {
+  type ClusterDirectory,
+  clusterDirectories,
+  clusterDirectory,
+  nameFlag,
+} from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
-import { startCommand } from '#cluster/processes/start-command.ts'
+import { startCommand, watchCommand } from '#cluster/processes/start-command.ts'
+import { SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import type { Lab } from '../../catalog.ts'
-import type { RunningCluster } from '../reports/what-next.ts'
+import type { RunningCluster, StartCommands } from '../reports/what-next.ts'
+
+export function startCommands(root: string): StartCommands {
+  return {
+    watching: (labs) => watchCommand(clusterDirectory('default', root), labs),
+    small: (mine) => startCommand(clusterDirectory(SMALL_CLUSTER, root), ['--small', `--mine ${mine}`]),
+  }
+}
 
 /** Of several clusters, it chooses one that loads the saves of this lab. */
 export async function findRunningCluster(root: string, lab: Lab): Promise<RunningCluster | undefined> {
@@ -26,6 +39,6 @@ export async function runningCluster(root: string, directory: ClusterDirectory):
   return {
     watchedLabs: state.watch ? labs : [],
     stop: state.watch ? 'Ctrl-C' : `npm run cluster -- down${nameFlag(directory.name)}`,
-    startWith: (more) => startCommand(directory, [...new Set([...labs, ...more])].sort()),
+    startWith: (more) => watchCommand(directory, [...new Set([...labs, ...more])]),
   }
 }

@@ -31,12 +31,12 @@ import { unwrittenSteps } from '../reports/stand-in-report.ts'
 import {
   afterEarlyDemo,
   afterOtherFault,
+  type Clusters,
   endOfCore,
   endOfLab,
   endOfSmallComponent,
   endOfStep,
   explanationOffer,
-  type RunningCluster,
   restOfLab,
 } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
@@ -51,12 +51,11 @@ import { tellFailure } from './tell-failure.ts'
 /** What a screen of 24 lines has left. The words about skipped tests take two of them. */
 const LINES_BELOW_DEMO = 3
 
-export interface Results {
+export interface Results extends Clusters {
   /** Of all steps that were asked for. */
   readonly outcomes: readonly StepOutcome[]
   /** The steps that pass now, and did not pass in the last run. */
   readonly newlyGreen: readonly StepOutcome[]
-  readonly cluster: RunningCluster | undefined
   readonly isLabUntouched: boolean
   /** Undefined if no test has run. */
   readonly runner: LabRunner | undefined
@@ -67,7 +66,7 @@ export interface Results {
 /** @param shown the step that the report is about. Undefined if a whole lab has none that is open */
 export async function tellResults(shown: StepOutcome | undefined, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, paint, width, say } = session
-  const { outcomes, cluster } = results
+  const { outcomes } = results
   // The lab's points and its other steps would only dwarf the first task.
   const isAtStart = shown !== undefined && isAtFirstTask(shown) && earned(outcomes) === 0
   const score = steps.length > 1 && shown && !isAtStart ? paint.quiet(scoreOf(outcomes)) : ''
@@ -77,7 +76,7 @@ export async function tellResults(shown: StepOutcome | undefined, session: Sessi
   say(otherOutputReport(others, paint, width))
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
-    say([...indent(endOfLab(lab, outcomes, cluster, paint), 2), ''])
+    say([...indent(endOfLab(lab, outcomes, results, paint), 2), ''])
     return
   }
 
@@ -94,12 +93,12 @@ function isAtFirstTask({ lab, step, status, parts }: StepOutcome): boolean {
 
 async function tellOpenStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, wantsDemo, lessonPlace, watching, signal, paint, width, line, say } = session
-  const { outcomes, cluster, isLabUntouched, runner, diagnosticSearch } = results
+  const { outcomes, isLabUntouched, runner, diagnosticSearch } = results
   const isUntouched = shown.status === 'not begun' && shown.tests.length === 0 && !lacksFile(shown)
   const isCoreFinished = coreSteps(lab).every((step) => outcomes.some((each) => each.step === step && isSettled(each)))
   if (steps.length > 1 && isCoreFinished && isUntouched) {
     writeLastRun(root, shown, outcomes)
-    say(coreEnding(coreSteps(lab).at(-1), session, cluster))
+    say(coreEnding(coreSteps(lab).at(-1), session, results))
     return
   }
 
@@ -114,7 +113,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
   // For somebody who has finished another step, it is no longer the first task.
   if (task && isUntouched && (isLabUntouched || steps.length === 1)) {
     writeLastRun(root, shown, outcomes)
-    say(linesOf(firstTaskBlocks(shown, task, cluster, paint, watching)))
+    say(linesOf(firstTaskBlocks(shown, task, results, paint, watching)))
     if (isLabUntouched) say(lessonsOffer(root, lab, paint))
     return
   }
@@ -122,7 +121,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
   if (isFirstTaskDone(shown)) {
     writeLastRun(root, shown, outcomes)
     diagnosticSearch?.end()
-    const onward = onwardRows(shown, findNextLab(root, lab), cluster, paint)
+    const onward = onwardRows(shown, findNextLab(root, lab), results, paint)
     say(linesOf(milestoneBlocks(shown, paint, width - 4, onward)))
     say([...indent(restOfLab(lab, paint), 2), ''])
     return
@@ -147,7 +146,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
 
 async function tellSettledStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, wantsDemo, watching, signal, paint, width, say } = session
-  const { outcomes, newlyGreen, cluster } = results
+  const { outcomes, newlyGreen, cluster, start } = results
   writeLastRun(root, shown, outcomes)
   say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
   if (shown.status !== 'passed') return
@@ -163,13 +162,14 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
   const nextStep = shown.step.whole ? undefined : await findNextStep(root, lab, shown.step, signal)
   if (signal?.aborted) return
   if (!isWholeLab && !nextStep && isInCore(lab, shown.step)) {
-    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(shown.step, session, cluster)])
+    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(shown.step, session, results)])
     return
   }
-  const onward = { nextStep, cluster, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
+  const onward = { nextStep, cluster, start, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
   let end: string[]
-  if (isWholeLab) end = endOfLab(lab, outcomes, cluster, paint)
-  else if (shown.step.whole) end = endOfSmallComponent(lab, shown.step, await isSmallClusterRunning(root), paint)
+  if (isWholeLab) end = endOfLab(lab, outcomes, results, paint)
+  else if (shown.step.whole)
+    end = endOfSmallComponent(lab, shown.step, (await isSmallClusterRunning(root)) ? undefined : start, paint)
   else end = endOfStep(lab, shown.step, onward, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
@@ -186,10 +186,10 @@ function playDemo(step: Step, { root, lab, paint, width, signal, showProgress }:
 }
 
 /** @param last the step that has finished the core */
-function coreEnding(last: Step | undefined, session: Session, cluster: RunningCluster | undefined): string[] {
+function coreEnding(last: Step | undefined, session: Session, { cluster, start }: Clusters): string[] {
   const { root, lab, paint, width } = session
   const experiment = last && hasExperiment(root, lab, last) ? last : undefined
-  const afterCore = { nextLab: findNextLab(root, lab), labs: readCatalog(root), cluster, experiment }
+  const afterCore = { nextLab: findNextLab(root, lab), labs: readCatalog(root), cluster, start, experiment }
   return [...indent(endOfCore(lab, afterCore, paint, width - 4), 2), '']
 }
 
