@@ -79,13 +79,13 @@ export function classPage(
   const toQuestions =
     questions.length > 0 ? [`<a href="#questions">Please answer ${counted(questions.length, 'question')}</a>`] : []
   const parts = [
-    `<p>${[handedIn, ...toQuestions, ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
+    `<p>${[handedIn, ...toQuestions, ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}.</p>`,
     answering.basis ? `<p>${answering.basis.map(escapeMarkup).join('<br>')}</p>` : '',
     section('Points', students, 'No submission has been graded.'),
     students.length > 0 ? `<p><small>${LEGEND}</small></p>` : '',
     questions.length > 0 ? `<div id="questions">${section('Questions to you', questions, '')}${advice}</div>` : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
-    ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
+    ...remarks.map((sentence) => `<p>${escapeMarkup(withFullStop(sentence))}</p>`),
     copies.hasCommonCode ? copiesLink('Most of the class shares the same code') : '',
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
     copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
@@ -170,7 +170,12 @@ function hardestTests(steps: readonly StepGrade[]): [title: string, count: numbe
 }
 
 function copiesLink(text: string): string {
-  return `<p><a href="copies.html">${text}</a></p>`
+  return `<p><a href="copies.html">${text}</a>.</p>`
+}
+
+/** The terminal prints the same remarks, and there a list of names ends without one. */
+function withFullStop(sentence: string): string {
+  return /[.?!]$/.test(sentence) ? sentence : `${sentence}.`
 }
 
 function square(grade: SubmissionGrade, step: StepGrade): string {

@@ -175,6 +175,12 @@ describe('reports', () => {
     expect(page).toContain('<td>3.2 Step 3.2</td><td>1 of 2 students who started it did not pass</td>')
   })
 
+  it('end the sentences of the class page with one full stop', () => {
+    const page = classPage([], { groups: 0, checkpoints: 0 }, ['Nothing was handed in: Hugo Sand', 'That is all.'])
+    for (const text of ['0 students have handed in.', 'Nothing was handed in: Hugo Sand.', 'That is all.'])
+      expect(page).toContain(`<p>${text}</p>`)
+  })
+
   it('count for build servers what passed and what did not', () => {
     const suites = [...junitOf([ann, eve, bob]).matchAll(/tests="(\d)" failures="(\d)" skipped="(\d)" errors="(\d)"/g)]
     expect(suites.map((match) => match.slice(1).join(' '))).toEqual(['2 0 0 0', '2 1 0 0', '1 0 0 1'])
