@@ -4,7 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
@@ -66,12 +66,15 @@ describe('a core step', { timeout: 0 }, () => {
     expect(exitCode).toBe(1)
   })
 
-  it('passes whatever its demo does, and tells the end of the core each time', async () => {
+  it('passes whatever its demo does, and tells the end of the core only once', async () => {
     prepare(undefined, 'throw new Error("no demo")')
-    await run('4')
+    rmSync(join(tree.root, '.lab'), { recursive: true, force: true })
     const { stdout, exitCode } = await run('4.3')
     expect(stdout).toMatch(/guide 4\.3 all.*finished the core of lab 4.*npm run lab 3.*--mine 3,4 .*17 optional steps/s)
     expect(exitCode).toBe(0)
+    const again = await run('4.3')
+    expect(again.stdout).toMatch(/Step 4\.3 passes\. +Next: npm run lab 4 /)
+    expect(again.stdout).not.toContain('finished the core')
   })
 })
 

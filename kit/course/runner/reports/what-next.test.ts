@@ -8,7 +8,7 @@ import { readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
 import { startCommands } from '../session/running-cluster.ts'
-import { endOfCore, endOfSmallComponent, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
+import { endOfCore, endOfLab, endOfSmallComponent, endOfStep, type RunningCluster, restOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
 const labs = readCatalog()
@@ -104,5 +104,20 @@ it('offers to start a stopped cluster with the flags that it had', () => {
   ).toEqual([
     'npm start -- --mine 3 --watch --encryption-provider-config keys.yaml',
     'npm start -- --mine 3,4 --watch --encryption-provider-config keys.yaml',
+  ])
+})
+
+it.each([
+  [3, 'Step 3.13 counts separately, and did not run: npm run lab 3.13'],
+  [4, 'Steps 4.18 to 4.20 count separately, and did not run: npm run lab 4.18'],
+])('names the steps that a run of lab %i leaves out', (number, line) => {
+  expect(endOfLab(labs[number - 1]!, [], { cluster: undefined, start }, paint)).toContain(line)
+})
+
+it('leads from the operator to its guide, and not to the small components', () => {
+  const lab = labs[3]!
+  const operator = lab.steps.find(({ id }) => id === '4.19')!
+  expect(endOfSmallComponent(lab, operator, start, paint)).toEqual([
+    'Step 4.19 passes.   npm run guide 4.19 says how to run it in a cluster.',
   ])
 })

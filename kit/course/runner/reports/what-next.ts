@@ -1,5 +1,5 @@
 /** What lies ahead: after a lab's first task, and after a step, a core or a lab that passes. */
-import type { Lab, Step } from '../../catalog.ts'
+import { type Lab, namesOf, type Step } from '../../catalog.ts'
 import { allCoresDone, coreSteps, FINALE_OF_LABS, isInCore, timeOf, wholeComponentOf } from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -96,14 +96,25 @@ export function endOfLab(
   paint: Paint,
 ): string[] {
   const star = outcomes.some(({ step }) => step.star) ? [paint.quiet(STAR)] : []
-  if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...star]
+  const whole = wholeStepsOffer(lab, paint)
+  if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...whole, ...star]
   return [
     `${paint.good(`All ${outcomes.length} steps pass:`)} ${scoreOf(outcomes)}.`,
     ...(cluster
       ? []
       : [`${paint.link(start.watching([lab.number]))} starts a cluster that runs your code of this lab.`]),
+    ...whole,
     ...star,
   ]
+}
+
+/** The lab's guide lists these steps, but `npm run lab 3` does not run them. */
+function wholeStepsOffer(lab: Lab, paint: Paint): string[] {
+  const steps = lab.steps.filter(({ whole }) => whole)
+  if (!steps[0]) return []
+  const names = namesOf(lab, steps)
+  const subject = steps.length === 1 ? `Step ${names} counts` : `Steps ${names} count`
+  return [`${subject} separately, and did not run: ${paint.link(`npm run lab ${steps[0].id}`)}`]
 }
 
 /** The line that matters most comes first. */
@@ -132,8 +143,10 @@ export function endOfStep(
 export function endOfSmallComponent(lab: Lab, step: Step, start: StartCommands | undefined, paint: Paint): string[] {
   const passes = paint.good(`Step ${step.id} passes.`)
   if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
+  // The operator is no part of the small cluster.
+  if (step.star) return [`${passes}   ${paint.link(`npm run guide ${step.id}`)} says how to run it in a cluster.`]
   const next = `${passes}   ${paint.link('npm run lab small')} shows what is next.`
-  if (step.star || !start) return [next]
+  if (!start) return [next]
   return [next, `${paint.link(start.small(String(lab.number)))} starts a cluster that runs it.`]
 }
 

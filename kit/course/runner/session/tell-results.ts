@@ -57,6 +57,8 @@ export interface Results extends Clusters {
   /** The steps that pass now, and did not pass in the last run. */
   readonly newlyGreen: readonly StepOutcome[]
   readonly isLabUntouched: boolean
+  /** All steps of the core had passed before this run. */
+  readonly wasCoreFinished: boolean
   /** Undefined if no test has run. */
   readonly runner: LabRunner | undefined
   /** The search for type errors in the shown step, if it has already begun. */
@@ -146,7 +148,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
 
 async function tellSettledStep(shown: StepOutcome, session: Session, results: Results): Promise<void> {
   const { root, lab, steps, wantsDemo, watching, signal, paint, width, say } = session
-  const { outcomes, newlyGreen, cluster, start } = results
+  const { outcomes, newlyGreen, cluster, start, wasCoreFinished } = results
   writeLastRun(root, shown, outcomes)
   say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
   if (shown.status !== 'passed') return
@@ -161,7 +163,7 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
   const nextStep = shown.step.whole ? undefined : await findNextStep(root, lab, shown.step, signal)
   if (signal?.aborted) return
-  if (!isWholeLab && !nextStep && isInCore(lab, shown.step)) {
+  if (!isWholeLab && !nextStep && isInCore(lab, shown.step) && !wasCoreFinished) {
     say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding(shown.step, session, results)])
     return
   }

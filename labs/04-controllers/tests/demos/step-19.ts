@@ -5,5 +5,5 @@ import { stagesOf } from '../operator/stages.ts'
 export const demo = sceneDemo(
   stagesOf(startOperator),
   'keeps one DNS record for each Website, until the Website is deleted',
-  /operator (creates|deletes) (Website|the DNS record shop)/,
+  /operator ((creates|deletes) the DNS record shop|removes the last finalizer)/,
 )

@@ -53,8 +53,12 @@ export function createWriteRules(dns: SimulatedDns): (write: Write) => string | 
 }
 
 /** "updates Website default/shop: finalizers are ["example.com/dns"]" */
-export function describeWebsiteWrite({ verb, before, after }: Write): string {
+export function describeWebsiteWrite({ verb, before, after, request }: Write): string {
   const object = (after ?? before)!
+  // The API server deletes a marked object within the write that removes its last finalizer.
+  if (!after && request && request.method !== 'DELETE') {
+    return `removes the last finalizer of ${object.kind} ${objectKey(object)}`
+  }
   const action = `${verb}s ${object.kind} ${objectKey(object)}`
   if (!before || !after) return action
   const partsOf = ({ metadata: { finalizers = [], ownerReferences }, data, spec, status }: typeof object) => ({
