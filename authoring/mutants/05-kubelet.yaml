@@ -649,6 +649,12 @@
   find: ".slice(0, Math.max(reached, 0))"
   replace: ""
 - step: "5.10"
+  name: newest-attempt-is-the-progress
+  mistake: Takes the newest attempt for the pod's progress, so a sidecar is restarted only once.
+  file: sidecars.ts
+  find: "order.findLastIndex(({ name }) => latestContainer(here, name))"
+  replace: "order.findIndex(({ name }) => name === here.containers[0]?.metadata.name)"
+- step: "5.10"
   name: remembers-the-old-sandbox
   mistake: Containers in an older sandbox count, too.
   file: sidecars.ts

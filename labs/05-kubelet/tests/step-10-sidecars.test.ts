@@ -142,6 +142,20 @@ describe('A sidecar that ended', () => {
   )
 
   labTest(
+    'starts again, also after an earlier restart',
+    {
+      scenario:
+        '"main" runs. "proxy" was restarted after that, so it has the newest attempt of the pod. It ends again.',
+      rule: 'The pod has come as far as the last container of the spec that has an attempt, however old that attempt is.',
+      source: START,
+    },
+    () => {
+      const older = [attempt('main'), attempt('logs'), ended('migrate', 0), ended('proxy', 1)]
+      expect(sidecarsToRestart(shop, runtime(ended('proxy', 1, { attempt: 1 }), ...older))).toEqual(['proxy'])
+    },
+  )
+
+  labTest(
     'does not count if it ended in an older sandbox',
     {
       scenario: 'The pod got a new sandbox, in which only "proxy" runs. All other containers ended in the old one.',
