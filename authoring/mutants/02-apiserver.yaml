@@ -976,21 +976,27 @@
   name: never-prunes
   mistake: Merges the applied fields, but does not remove fields that are no longer applied.
   file: managed-fields/apply.ts
-  find: "if (isEmpty(before)) return merged"
-  replace: "if (before) return merged"
+  find: "withoutFields(type, merged, unwanted) ?? {}"
+  replace: "merged"
 - step: "2.15"
   name: prunes-what-others-own
   demo: true
   mistake: Removes fields that are no longer applied, even if another manager owns them, too.
   file: managed-fields/apply.ts
-  find: "union(left, withStructs(type, wanted))"
-  replace: "left"
+  find: "withStructs(type, wanted)"
+  replace: "withStructs(type, fieldsOf(type, config))"
+  prepare:
+    - find: "import { withStructs }"
+      replace: "import { fieldsOf, withStructs }"
 - step: "2.15"
   name: owns-for-ever
   mistake: Adds the applied fields to those of earlier applies, so a manager can never give up a field.
   file: managed-fields/apply.ts
   find: "entryOf(writer, own, now ?? before?.time)"
   replace: "entryOf(writer, before ? union(before.fieldsV1, own) : own, now ?? before?.time)"
+  prepare:
+    - find: "intersection, isEmpty }"
+      replace: "intersection, isEmpty, union }"
 - step: "2.15"
   name: new-time-without-change
   mistake: Loses the time of the last change when an apply changes nothing.
@@ -1019,13 +1025,16 @@
   name: takes-what-nobody-owns
   mistake: Removes all fields that no manager has applied, not only those that this manager had applied before.
   file: managed-fields/apply.ts
-  find: "intersection(gone, mine)"
-  replace: "unwanted"
+  find: "withStructs(type, before)"
+  replace: "withStructs(type, fieldsOf(type, merged))"
+  prepare:
+    - find: "import { withStructs }"
+      replace: "import { fieldsOf, withStructs }"
 - step: "2.15"
   name: leaves-the-wrapping
   mistake: Ignores structs when it compares the sets, so an empty struct stays after its fields were removed.
   file: managed-fields/apply.ts
-  find: "intersection(gone, mine)"
+  find: "difference(withStructs(type, before), withStructs(type, wanted))"
   replace: "difference(before, wanted)"
 - step: "2.15"
   name: one-entry-for-each-name

@@ -533,10 +533,10 @@ steps:
   - id: "2.15"
     title: Server-side apply
     points: 10
-    hours: 4
+    hours: 3.5
     star: true
     files: [managed-fields/fields-of.ts, managed-fields/merge.ts, managed-fields/apply.ts]
-    size: { functions: 4, lines: 54 }
+    size: { functions: 4, lines: 49 }
     tests: [tests/step-15-apply.test.ts]
     hints:
       fieldsOf:
@@ -582,9 +582,8 @@ steps:
           Merge first. Then remove what the manager has applied before and nobody wants now. Add the structs to both
           sets before you subtract, so that a struct goes as a whole when nothing in it is wanted.
         recipe: >-
-          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type, wanted))`. Only fields that
-          exist can be removed, so take its `intersection` with `withStructs(type, fieldsOf(type, merged))`. Pass that
-          to `withoutFields`, and return `{}` if nothing remains.
+          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type, wanted))`. Pass that to
+          `withoutFields`, and return `{}` if nothing remains.
   - id: "2.16"
     title: Quotas and disruption budgets
     points: 10

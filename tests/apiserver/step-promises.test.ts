@@ -195,17 +195,66 @@ describe('step 2.15', () => {
     })
   })
 
-  it('sees a variable that is set twice only once, if it is applied', async () => {
-    const twice = ['A', 'B', 'A', 'B'].map((name, position) => ({ name, value: String(position) }))
-    const templateWith = (env: object[]) => ({
+  describe('a list that repeats a key', () => {
+    const templateWith = (fields: object) => ({
       apiVersion: 'v1',
       kind: 'PodTemplate',
       metadata: { name: 'web' },
-      template: { spec: { containers: [{ name: 'web', image: 'web', env }] } },
+      template: { spec: { containers: [{ name: 'web', image: 'web', ...fields }] } },
     })
-    await handler.send('POST', `${CORE}/podtemplates`, templateWith(twice))
-    await apply(`${CORE}/podtemplates/web`, templateWith([twice[2]!]))
-    expect(lastArguments().live).toMatchObject(templateWith([twice[2]!, twice[1]!, twice[3]!]))
+    async function containerAfter(created: object, applied: object): Promise<object | undefined> {
+      await handler.send('POST', `${CORE}/podtemplates`, templateWith(created))
+      const path = `${CORE}/podtemplates/web?fieldManager=me&force=true`
+      const { code, object } = await handler.send('APPLY', path, templateWith(applied))
+      expect(code, String(object.message)).toBe(200)
+      return (object as ReturnType<typeof templateWith>).template.spec.containers[0]
+    }
+
+    it('shows a variable that is set twice only once, if it is applied', async () => {
+      const twice = ['A', 'B', 'A', 'B'].map((name, position) => ({ name, value: String(position) }))
+      await containerAfter({ env: twice }, { env: [twice[2]] })
+      expect(lastArguments().live).toMatchObject(templateWith({ env: [twice[2], twice[1], twice[3]] }))
+    })
+
+    it('keeps nothing of the items that the applied one replaces, as kube-apiserver 1.32', async () => {
+      const valueFrom = { fieldRef: { fieldPath: 'metadata.name' } }
+      const created = {
+        env: [
+          { name: 'A', value: 'one' },
+          { name: 'A', valueFrom },
+        ],
+        ports: [
+          { containerPort: 80, name: 'a' },
+          { containerPort: 80, name: 'b', hostPort: 8080 },
+        ],
+      }
+      const env = [{ name: 'A', value: 'three' }]
+      const container = await containerAfter(created, { env, ports: [{ containerPort: 80 }] })
+      expect(container).toEqual(expect.objectContaining({ env, ports: [{ containerPort: 80, protocol: 'TCP' }] }))
+    })
+  })
+
+  describe('a struct that is applied as {} after it had a field', () => {
+    const issuer = { type: 'string' }
+    const properties = {
+      tls: { type: 'object', properties: { issuer, days: { type: 'integer', default: 90 } } },
+      backup: { type: 'object', properties: { issuer } },
+    }
+    beforeEach(async () => {
+      await define(handler, widgetDefinition({ type: 'object', properties }))
+      await applyWidget({ tls: { issuer: 'ours' }, backup: { issuer: 'ours' } })
+    })
+
+    it('stays with its defaults, and the same apply again changes nothing', async () => {
+      const { object } = await applyWidget({ tls: {}, backup: {} })
+      expect(object.spec).toEqual({ tls: { days: 90 }, backup: {} })
+      expect((await applyWidget({ tls: {}, backup: {} })).object).toEqual(object)
+    })
+
+    it('stays even if the step deletes it', async () => {
+      vi.mocked(appliedObject).mockImplementationOnce((_type, live) => ({ ...live, spec: {} }))
+      expect((await applyWidget({ tls: {}, backup: {} })).object.spec).toEqual({ tls: { days: 90 }, backup: {} })
+    })
   })
 
   it('reports a conflict if a string would replace the map of another manager', async () => {

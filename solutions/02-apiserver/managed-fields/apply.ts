@@ -18,8 +18,8 @@ import {
   type Writer,
 } from '#apiserver/given/managed-fields/entries.ts'
 import type { FieldType } from '#kit/contracts/field-types.ts'
-import { difference, EMPTY, type FieldSet, intersection, isEmpty, union } from './field-set.ts'
-import { fieldsOf, withStructs } from './fields-of.ts'
+import { difference, EMPTY, type FieldSet, intersection, isEmpty } from './field-set.ts'
+import { withStructs } from './fields-of.ts'
 import { mergeApplied, withoutFields } from './merge.ts'
 import { type ChangesIn, withoutChanged } from './update.ts'
 
@@ -42,15 +42,10 @@ export function appliedObject(
   before: FieldSet,
   wanted: FieldSet,
 ): object {
-  const merged = mergeApplied(type, live, config) as object
-  if (isEmpty(before)) return merged
-  // As upstream: a struct that becomes empty goes, too, even if somebody owns it as `{}`.
-  const fullSet = (value: unknown) => withStructs(type, fieldsOf(type, value))
-  const [all, mine] = [fullSet(merged), withStructs(type, before)]
-  const left = fullSet(withoutFields(type, merged, mine))
-  const unwanted = difference(all, union(left, withStructs(type, wanted)))
-  const gone = difference(all, fullSet(withoutFields(type, merged, unwanted)))
-  return withoutFields(type, merged, intersection(gone, mine)) as object
+  const merged = mergeApplied(type, live, config)
+  // A struct counts as applied, or as wanted, if one of its fields does.
+  const unwanted = difference(withStructs(type, before), withStructs(type, wanted))
+  return (withoutFields(type, merged, unwanted) ?? {}) as object
 }
 
 export interface Conflict {

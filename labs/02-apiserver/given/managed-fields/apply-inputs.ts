@@ -12,8 +12,8 @@ import { childrenOf, fieldElement, hasParts, itemElement } from './elements.ts'
 export const NAME: FieldSet = { 'f:metadata': { 'f:name': {} } }
 
 /**
- * The type of an object whose name is a field. A struct in which nothing is wanted is deleted, so `NAME` keeps the
- * promise that `metadata` stays when a manager drops the last label.
+ * The type of an object whose name is a field. Shields green code: a struct in which nothing is wanted is deleted, so
+ * `NAME` keeps the promise that `metadata` stays when a manager drops the last label.
  */
 export function withName(type: FieldType): FieldType {
   const metadata = type.shape === 'struct' || type.shape === 'map' ? type.field('metadata') : undefined
@@ -26,22 +26,23 @@ function withField(type: FieldType, name: string, fieldType: FieldType): FieldTy
 }
 
 /**
- * The live value without the parts that the applied value replaces. This keeps the promise to `mergeApplied` that a map
- * meets only a map, a list only a list, and an applied item at most one live item.
+ * The live value without the parts that the applied value replaces. Shields green code: keeps the promise to
+ * `mergeApplied` that a map meets only a map, a list only a list, and an applied item at most one live item.
  */
 export function withoutReplaced(type: FieldType, live: unknown, applied: unknown): unknown {
   if (!hasParts(type, live) || !hasParts(type, applied)) return live
   const sent = childrenOf(type, applied)
   if (type.shape === 'list' || type.shape === 'set') {
     const items = live as readonly unknown[]
-    // Of a variable that is set twice, the last value counts. It takes the place of the first one.
-    const lastItems = new Map(items.map((item) => [itemElement(type, item), item]))
-    return items.flatMap((item) => {
-      const element = itemElement(type, item)
+    const elements = items.map((item) => itemElement(type, item))
+    const firstIndexes = new Map([...elements.entries()].reverse().map(([index, element]) => [element, index]))
+    const repeated = new Set(elements.filter((element, index) => firstIndexes.get(element) !== index))
+    return elements.flatMap((element, index) => {
       const child = sent.get(element)
-      if (!child) return [item]
-      const last = lastItems.get(element)
-      return lastItems.delete(element) ? [withoutReplaced(child.type, last, child.value)] : []
+      if (!child) return [items[index]]
+      if (!repeated.has(element)) return [withoutReplaced(child.type, items[index], child.value)]
+      // Nothing is kept of a variable that is set twice. The applied one takes the place of the first.
+      return firstIndexes.get(element) === index ? [child.value] : []
     })
   }
   const fields = Object.entries(live as JsonMap).flatMap(([name, value]) => {

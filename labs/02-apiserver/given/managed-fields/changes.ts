@@ -89,7 +89,7 @@ type Owned = Pick<FieldsEntry, 'apiVersion' | 'fieldsV1'>
  * Deletes the fields that a manager no longer applies, if its owners use several API versions.
  *
  * A path can have another meaning in another version. So each set of fields is compared with the object in the version
- * of its own entry. The steps are those of `appliedObject` (step 2.15), which works in one version.
+ * of its own entry. `appliedObject` (step 2.15) does the same job in one version.
  *
  * @param merged the object with the new configuration, in the version of the row
  * @param before the fields that the manager applied last time

@@ -74,7 +74,8 @@ function fieldPairs(type: StructType, before: JsonMap, after: JsonMap): Pair[] {
     const field = old === now ? undefined : type.field(name)
     if (!field) return
     const pair = { element: fieldElement(name), type: field, before: old, after: now }
-    // Keeps the promise to `compareFields` that both values have the same type: one is removed, and the other is new.
+    // Shields green code: keeps the promise to `compareFields` that both values have the same type: one is removed, and
+    // the other is new.
     if (isOtherForm(field, old, now)) pairs.push({ ...pair, after: undefined }, { ...pair, before: undefined })
     else pairs.push(pair)
   }
