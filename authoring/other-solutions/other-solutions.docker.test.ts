@@ -1,6 +1,7 @@
 /**
  * Code that passes its steps works in a cluster, whoever has written it. This runs our other tests with somebody else's
- * code: those of the components, random scenarios of the simulation, and the experiments of the cores with Docker.
+ * code: those of the big and the small components, random scenarios of the simulation, and the experiments of the cores
+ * with Docker.
  *
  * One check: npm test -- other-solutions -t 'six-cores tests/proxy'
  * The code in another folder with `labs`: OTHER_SOLUTION=../my-clone npm test -- other-solutions
@@ -25,6 +26,11 @@ import { createKitWithSolution, OTHER_SOLUTIONS } from './kit-with-solution.ts'
 
 const SAMPLE = ['all-steps tests/controllers', 'six-cores tests/proxy', 'six-cores experiments of lab 3']
 const COMPONENT_TESTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'kubelet', 'proxy', 'recordings']
+const SMALL_TESTS = [
+  'tests/small/manifests',
+  'kit/simulation/small/small-cluster',
+  'kit/simulation/small/in-big-cluster',
+]
 const SEEDS = 30
 const CLOSE_WITHIN_MS = 5 * 60_000
 /** The tests need these, and the checker's copy of the kit lacks them. */
@@ -43,6 +49,7 @@ const checks: Record<string, (root: string, test: TestContext) => Promise<void>>
       (root) => expectSuccess(root, 'test', '--sampled', `tests/${name}/`),
     ]),
   ),
+  'small components': expectSmallComponentsToWork,
   simulation: (root) => expectSuccess(root, 'soak', 'simulation', '--mine', 'all', '--seeds', `${SEEDS}`),
   ...Object.fromEntries(labs.map((lab) => [`experiments of lab ${lab.number}`, experimentsOf(lab)])),
 }
@@ -75,6 +82,12 @@ async function expectStepsToPass(root: string): Promise<void> {
   await runSolved(root, solved, (result) => results.push(result))
   expect(results.length, 'the number of written steps').toBeGreaterThan(0)
   expect(results.filter(({ problems }) => problems.length > 0)).toEqual([])
+}
+
+async function expectSmallComponentsToWork(root: string, test: TestContext): Promise<void> {
+  const hasOne = labs.some((lab) => writtenSteps(root, lab).some(({ whole }) => whole))
+  test.skip(!hasOne, 'This solution has no small component.')
+  await expectSuccess(root, 'test', ...SMALL_TESTS)
 }
 
 function experimentsOf(lab: Lab) {

@@ -1,6 +1,7 @@
 /** Given code hands the functions of the steps only inputs that their comments promise. */
 import { describe, expect, it, vi } from 'vitest'
 import { scalingStep } from '#controllers/deployment/proportions.ts'
+import { recreateStep } from '#controllers/deployment/recreate.ts'
 import { MAX_REPLICAS, REVISION, revisionAnnotations } from '#controllers/deployment/revisions.ts'
 import { packSlices } from '#controllers/endpoints/pack.ts'
 import { endpointPorts } from '#controllers/endpoints/pod-endpoint.ts'
@@ -36,6 +37,7 @@ import {
 } from '../../labs/04-controllers/tests/support/objects.ts'
 
 vi.mock('#controllers/deployment/proportions.ts', { spy: true })
+vi.mock('#controllers/deployment/recreate.ts', { spy: true })
 vi.mock('#controllers/deployment/revisions.ts', { spy: true })
 vi.mock('#controllers/endpoints/pack.ts', { spy: true })
 vi.mock('#controllers/endpoints/pod-endpoint.ts', { spy: true })
@@ -68,6 +70,19 @@ describe('a Deployment', () => {
       written(web, [owned('old', 3, 3), owned('new', 2, available, { [REVISION]: '1' })])
     expect(afterShrinking(4)).toEqual([])
     expect(afterShrinking(2)).toMatchObject([{ metadata: { name: 'old' }, spec: { replicas: 2 } }])
+  })
+
+  it('with Recreate does not wait for an observedGeneration that a small controller may never write', () => {
+    const old = owned('old', 0, 0)
+    const lagging = {
+      ...old,
+      metadata: { ...old.metadata, generation: 2 },
+      status: { replicas: 0, observedGeneration: 1 },
+    }
+    written(deployment({ strategy: { type: 'Recreate' }, template: template('new') }), [lagging])
+    expect(vi.mocked(recreateStep).mock.lastCall?.[0].oldReplicaSets).toMatchObject([
+      { status: { observedGeneration: 2 } },
+    ])
   })
 
   it('gives an adopted ReplicaSet a former total before it is scaled', () => {

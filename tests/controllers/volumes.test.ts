@@ -7,7 +7,7 @@ import { startStatefulSetController } from '#controllers/given/stateful-set/cont
 import { startVolumeBinder } from '#controllers/given/volumes/controller.ts'
 import { startClaimProtection, startVolumeProtection } from '#controllers/given/volumes/protection.ts'
 import { startLocalFolderProvisioner } from '#controllers/given/volumes/provisioner.ts'
-import type { ApiObject, PersistentVolume, PersistentVolumeClaim, Pod } from '#kit/api/objects.ts'
+import type { ApiObject, CoreEvent, PersistentVolume, PersistentVolumeClaim, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ResourceName } from '#kit/contracts/controllers.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
@@ -190,4 +190,41 @@ it('a pod gets no node if its claim is deleted while the scheduler waits for a v
   await pass(20)
   expect(get<Pod>('pods', 'web').spec?.nodeName).toBeUndefined()
   expect(get<Pod>('pods', 'web').status?.conditions?.[0]?.message).toContain('"data" not found')
+})
+
+it('a claim gets the free volume that it names only if that fits, whatever its selector says', async () => {
+  const asked = {
+    fits: { selector: { matchLabels: { no: 'volume' } } },
+    size: { resources: { requests: { storage: '100Gi' } } },
+    class: { storageClassName: 'fast' },
+    access: { accessModes: ['ReadWriteMany'] },
+    block: { volumeMode: 'Block' },
+  }
+  const slow = { storageClassName: 'slow', accessModes: spec.accessModes }
+  for (const [name, changes] of Object.entries(asked)) {
+    const offered = { ...slow, capacity: { storage: '1Gi' }, hostPath: { path: '/data' } }
+    await cluster.client.create(resources.persistentVolumes, { metadata: { name }, spec: offered })
+    await create('persistentVolumeClaims', {
+      metadata: { name },
+      spec: { ...spec, ...slow, volumeName: name, ...changes },
+    })
+  }
+  await pass(2)
+  const phaseOf = (name: string) => get<PersistentVolumeClaim>('persistentVolumeClaims', name).status?.phase
+  expect(Object.keys(asked).map(phaseOf)).toEqual(['Bound', 'Pending', 'Pending', 'Pending', 'Pending'])
+  const events = cluster.list<CoreEvent>(resources.coreEvents).filter(({ reason }) => reason === 'VolumeMismatch')
+  expect(new Set(events.map(({ message }) => message))).toEqual(
+    new Set([
+      'Cannot bind to requested volume "size": requested PV is too small',
+      'Cannot bind to requested volume "class": storageClassName does not match',
+      'Cannot bind to requested volume "access": incompatible accessMode',
+      'Cannot bind to requested volume "block": incompatible volumeMode',
+    ]),
+  )
+
+  await cluster.client.patch(resources.persistentVolumes, { name: 'size' }, MERGE, {
+    spec: { capacity: { storage: '100Gi' } },
+  })
+  await pass(2)
+  expect(phaseOf('size')).toBe('Bound')
 })

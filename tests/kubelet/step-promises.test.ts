@@ -140,6 +140,11 @@ it('step 5.8 does not say of a lost container that it is waiting to start', () =
   expect(findLogAttempt(subject, 'main', [], false)).toEqual({ ok: false, message })
 })
 
+it('step 5.8 sees a start time in an attempt that has ended without starting', () => {
+  const found = findLogAttempt(pod(), 'main', [ended('main', 128, { startedAtMs: 0 })], false)
+  expect(found).toMatchObject({ ok: true, value: { id: 'main-0', startedAtMs: NOW } })
+})
+
 it('an ephemeral container gets its grace period, even if step 5.10 orders only the containers of the spec', async () => {
   vi.mocked(stopOrder).mockImplementationOnce(({ spec }) => [spec!.containers.map(({ name }) => name), ['proxy']])
   const stopped: string[] = []

@@ -1,7 +1,7 @@
 /** Process entry: the small controllers of steps 4.18 and 4.20. */
 
 import { deploymentsInCluster } from '#controllers/given/small/in-cluster.ts'
-import { clientForBigCluster } from '#controllers/given/small-client.ts'
+import { clientForBigCluster, clientForSmallCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
@@ -24,7 +24,10 @@ export const start: StartProgram = async (argv) => {
     // The big cluster has a Deployment controller of its own.
     isWithBig
       ? runComponent(runControllers, { ...context, client: clientForBigCluster(context.client) })
-      : Promise.race([runComponent(runControllers, context), deploymentsInCluster(runDeployments, context)]),
+      : Promise.race([
+          runComponent(runControllers, { ...context, client: clientForSmallCluster(context.client) }),
+          deploymentsInCluster(runDeployments, context),
+        ]),
   )
   if (!isWithBig) return small
   const { startFromFlags } = await import('./controller-manager-flags.ts')

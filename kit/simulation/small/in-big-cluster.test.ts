@@ -20,12 +20,12 @@ it.for(([[3], [4], [5], [6], [3, 4, 5, 6]] as const).map((labs) => ({ labs })))(
       cluster
         .list<Pod>(resources.pods)
         .filter(({ metadata }) => metadata.name.startsWith('hello') && !metadata.deletionTimestamp)
-    async function expectServed(accepts: (pod: Pod) => boolean): Promise<void> {
+    async function expectServed(accepts: (pod: Pod) => boolean, node = 'node-2'): Promise<void> {
       const available = () => cluster.get<Deployment>(resources.deployments, 'hello')?.status?.availableReplicas
       await cluster.runUntil(() => available() === 3 && active().length === 3 && active().every(accepts))
       await cluster.run(5_000)
       expect(active().map(accepts)).toEqual([true, true, true])
-      const reached = Array.from({ length: 40 }, () => cluster.connect({ node: 'node-2' }, 'hello', 80))
+      const reached = Array.from({ length: 40 }, () => cluster.connect({ node }, 'hello', 80))
       expect(new Set(reached.map(({ outcome }) => outcome))).toEqual(new Set(['connected']))
       expect(new Set(reached.map(({ pod }) => pod))).toEqual(new Set(active()))
     }
@@ -35,9 +35,11 @@ it.for(([[3], [4], [5], [6], [3, 4, 5, 6]] as const).map((labs) => ({ labs })))(
     const template = { metadata: { labels: { version: '2' } } }
     await cluster.client.patch(resources.deployments, hello, 'application/merge-patch+json', { spec: { template } })
     await expectServed(({ metadata }) => metadata?.labels?.version === '2')
-    expect(active().map(({ spec }) => spec?.nodeName)).toContain('node-1')
-    await cluster.play({ type: 'power-off', node: 'node-1' })
-    await expectServed(({ spec }) => spec?.nodeName === 'node-2')
+    // A small scheduler need not spread the pods, so the node that fails is one that has a pod.
+    const failing = active()[0]!.spec!.nodeName!
+    const other = failing === 'node-1' ? 'node-2' : 'node-1'
+    await cluster.play({ type: 'power-off', node: failing })
+    await expectServed(({ spec }) => spec?.nodeName === other, other)
 
     const byBigOnes = cluster.journal.writes.some(
       ({ controller }) => controller === 'replicaset' || controller === 'endpointslice',

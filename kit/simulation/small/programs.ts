@@ -4,6 +4,7 @@
  */
 import { startApiServer } from '#apiserver/small-api-server.ts'
 import { deploymentsInCluster } from '#controllers/given/small/in-cluster.ts'
+import { clientForSmallCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
 import { startMember } from '#etcd/small-etcd.ts'
@@ -35,7 +36,10 @@ export function smallPrograms(code: SmallCode = SMALL_CODE) {
     'kube-scheduler': (context) => schedulerInCluster(code.runScheduler, context),
 
     'kube-controller-manager': (context) =>
-      Promise.all([runComponent(code.runControllers, context), deploymentsInCluster(code.runDeployments, context)]),
+      Promise.all([
+        runComponent(code.runControllers, { ...context, client: clientForSmallCluster(context.client) }),
+        deploymentsInCluster(code.runDeployments, context),
+      ]),
 
     kubelet: kubeletProgram(code.runKubelet),
 

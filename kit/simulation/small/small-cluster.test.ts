@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import type { Pod, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { applyManifest } from '../apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import { exampleFiles } from '../terminal/example-files.ts'
@@ -35,12 +36,13 @@ it('runs pods behind a Service, and its journal says who wrote what', async () =
   expect(cluster.connect({ node: 'node-1' }, clusterIP!, 80).outcome).toBe('connected')
   const ofPod = cluster.journal.writes.filter(({ name }) => name === running(cluster)[0])
   expect(ofPod.slice(0, 3).map(({ by }) => by)).toEqual(['kube-controller-manager', 'kube-scheduler', 'kubelet-node-1'])
+  expect(cluster.errors).toEqual([])
+  onlyForOurSolution(3, 'that a scheduler acts within the event of a pod, from which the journal takes the cause')
   expect(cluster.journal.why(ofPod[1]!).map(({ by }) => by)).toEqual([
     'user',
     'kube-controller-manager',
     'kube-scheduler',
   ])
-  expect(cluster.errors).toEqual([])
 })
 
 it('keeps its pods when all components crash, and works without its leader of etcd', async () => {

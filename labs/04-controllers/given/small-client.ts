@@ -1,6 +1,7 @@
 /**
- * The client of the small controllers in a big cluster. The other controllers there need more than step 4.18 asks for,
- * and this client adds it:
+ * The clients of the small controllers.
+ *
+ * Shields green code: the other controllers of a big cluster need more than step 4.18 asks for, and its client adds it:
  *
  * - A Deployment rolls by the `availableReplicas` of its ReplicaSets, and removes old ones by `observedGeneration`.
  * - A ReplicaSet that is being deleted in the foreground waits until it has no pods. So its pods must block its deletion,
@@ -11,7 +12,24 @@ import { type Resource, resources } from '#kit/api/resources.ts'
 import { StatusError, unlessMissing } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 
-export function clientForBigCluster(client: ApiClient): ApiClient {
+/**
+ * Shields green code: step 4.18 may copy the whole `metadata` of a template. A `name` in it has priority over
+ * `generateName`, so the ReplicaSet would get only one pod.
+ */
+export function clientForSmallCluster(client: ApiClient): ApiClient {
+  return {
+    ...client,
+    create(resource, object, ref) {
+      const { name, ...metadata } = (object as Pod).metadata ?? {}
+      const hasBothNames = resource === resources.pods && name && metadata.generateName
+      return client.create(resource, hasBothNames ? { ...object, metadata } : object, ref)
+    },
+  }
+}
+
+export function clientForBigCluster(plainClient: ApiClient): ApiClient {
+  const client = clientForSmallCluster(plainClient)
+
   async function refuseIfOwnerIsDeleted(pod: Pod, namespace: string | undefined): Promise<void> {
     const name = controllerOf(pod)?.name
     if (!name) return

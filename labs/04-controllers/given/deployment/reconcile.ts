@@ -81,11 +81,14 @@ function nextStep(rollout: Rollout, pods: readonly Stored<Pod>[]): RolloutStep {
   const { spec } = rollout.deployment
   if (isScaled(rollout)) return scalingStep(withFormerTotals(rollout))
   if (spec?.paused) return isScaledFromZero(rollout, pods) ? scalingStep(rollout) : NOTHING
-  if (spec?.strategy?.type === 'Recreate') return recreateStep(rollout, pods)
+  if (spec?.strategy?.type === 'Recreate') return recreateStep(withOldOnesObserved(rollout), pods)
   return countsPodsThatLeave(rollout.newReplicaSet) ? NOTHING : rollingUpdateStep(rollout)
 }
 
-/** `proportionalSizes` is promised the annotation `max-replicas`, which an adopted ReplicaSet does not have. */
+/**
+ * Shields green code: `proportionalSizes` is promised the annotation `max-replicas`, which an adopted ReplicaSet does
+ * not have.
+ */
 function withFormerTotals({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Rollout {
   const annotated = (replicaSet: Stored<ReplicaSet>): Stored<ReplicaSet> => {
     const { metadata } = replicaSet
@@ -101,7 +104,22 @@ function withFormerTotals({ deployment, newReplicaSet, oldReplicaSets }: Rollout
   }
 }
 
-/** `isScaled` looks only at ReplicaSets that have replicas. With Recreate, the former pods must have ended first. */
+/**
+ * Shields green code: `recreateStep` may wait for the `observedGeneration` of the old ReplicaSets, but a small controller
+ * may write it only when a count changes. As upstream, Recreate relies on the counts and the pods instead.
+ */
+function withOldOnesObserved(rollout: Rollout): Rollout {
+  const oldReplicaSets = rollout.oldReplicaSets.map((old) => ({
+    ...old,
+    status: { replicas: 0, ...old.status, observedGeneration: old.metadata.generation },
+  }))
+  return { ...rollout, oldReplicaSets }
+}
+
+/**
+ * Shields green code: `isScaled` looks only at ReplicaSets that have replicas. With Recreate, the former pods must have
+ * ended first.
+ */
 function isScaledFromZero(rollout: Rollout, pods: readonly Stored<Pod>[]): boolean {
   const { deployment } = rollout
   if (replicasOf(deployment) === 0 || totalReplicas(allReplicaSets(rollout)) > 0) return false
@@ -109,8 +127,8 @@ function isScaledFromZero(rollout: Rollout, pods: readonly Stored<Pod>[]): boole
 }
 
 /**
- * A rolling update may count on each available pod of the new ReplicaSet, so after that one has shrunk, the update
- * waits until its status has followed.
+ * Shields green code: a rolling update may count on each available pod of the new ReplicaSet, so after that one has
+ * shrunk, the update waits until its status has followed.
  */
 function countsPodsThatLeave(replicaSet: Stored<ReplicaSet> | undefined): boolean {
   return replicaSet !== undefined && (replicaSet.status?.availableReplicas ?? 0) > replicasOf(replicaSet)

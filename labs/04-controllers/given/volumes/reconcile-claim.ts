@@ -1,7 +1,8 @@
 /**
  * One look at a claim: its next write on the way to a volume. Given; the decision in it is written in step 4.17.
  *
- * Source: kubernetes `pkg/controller/volume/persistentvolume/pv_controller.go` (syncClaim, bind, provisionClaim).
+ * Source: kubernetes `pkg/controller/volume/persistentvolume/pv_controller.go` (syncClaim, checkVolumeSatisfyClaim, bind,
+ * provisionClaim).
  */
 import { isDeepStrictEqual } from 'node:util'
 import { type BindingStep, bindingStep, isReservedFor } from '#controllers/volumes/binding.ts'
@@ -13,6 +14,7 @@ import type {
   StorageClass,
   Stored,
 } from '#kit/api/objects.ts'
+import { memoryBytes } from '#kit/api/quantity.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import { matchesNode } from '../daemon-set/pods.ts'
 import { note } from '../writes.ts'
@@ -37,6 +39,11 @@ export function reconcileClaim(world: ClaimWorld): Action[] {
   if (spec?.storageClassName === undefined && !spec?.volumeName && byDefault) {
     return [updateClaim({ ...claim, spec: { ...spec, storageClassName: byDefault } })]
   }
+  const mismatch = mismatchOfNamedVolume(claim, volumes)
+  if (mismatch) {
+    const problem = `Cannot bind to requested volume "${spec?.volumeName}": ${mismatch}`
+    return [note(claim, 'Warning', 'VolumeMismatch', problem)]
+  }
   const isDelayed = classOf(world)?.volumeBindingMode === 'WaitForFirstConsumer'
   const candidates = isDelayed && !spec?.volumeName ? volumes.filter((one) => mayWait(one, world)) : volumes
   const step = stepOfPair(claim, volumes) ?? bindingStep(claim, candidates)
@@ -54,8 +61,26 @@ export function reconcileClaim(world: ClaimWorld): Action[] {
 }
 
 /**
- * A claim and a volume that name each other are `Bound`, even if the volume is being deleted or has become too small,
- * and the claim gets the annotation by which `bindingStep` is promised to recognize a lost volume.
+ * Why a new claim cannot get the free volume that it names, in upstream's words. Its selector does not count.
+ *
+ * Shields green code: `bindingStep` need not check whether such a volume fits.
+ */
+function mismatchOfNamedVolume({ spec = {}, metadata }: Claim, volumes: readonly Volume[]): string | undefined {
+  const volume = volumes.find((one) => one.metadata.name === spec.volumeName)
+  if (!volume || volume.spec?.claimRef || metadata.annotations?.[BIND_COMPLETED]) return undefined
+  const { capacity, storageClassName = '', volumeMode = 'Filesystem', accessModes = [] } = volume.spec ?? {}
+  const wantedBytes = memoryBytes(spec.resources?.requests?.storage ?? 0)
+  if (volume.metadata.deletionTimestamp) return `the volume is marked for deletion "${volume.metadata.name}"`
+  if (memoryBytes(capacity?.storage ?? 0) < wantedBytes) return 'requested PV is too small'
+  if (storageClassName !== (spec.storageClassName ?? '')) return 'storageClassName does not match'
+  if (volumeMode !== (spec.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode'
+  if (spec.accessModes?.some((mode) => !accessModes.includes(mode))) return 'incompatible accessMode'
+  return undefined
+}
+
+/**
+ * Shields green code: a claim and a volume that name each other are `Bound`, even if the volume is being deleted or has
+ * become too small, and the claim gets the annotation by which `bindingStep` is promised to recognize a lost volume.
  */
 function stepOfPair({ spec, metadata }: Claim, volumes: readonly Volume[]): BindingStep | undefined {
   const volume = volumes.find((one) => one.metadata.name === spec?.volumeName)

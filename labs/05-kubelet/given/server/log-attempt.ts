@@ -14,12 +14,21 @@ export function findLogAttempt(
   const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = status ?? {}
   const statuses = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses]
   const state = statuses.find(({ name }) => name === container)?.state
-  // Keeps the promise that a container without attempts is waiting to start.
+  // Shields green code: keeps the promise that a container without attempts is waiting to start.
   if (state?.terminated && attempts.length === 0 && !previous) {
     return {
       ok: false,
       message: `container "${container}" in pod "${pod}" is terminated, and the node has no log of it`,
     }
   }
-  return attemptForLogs({ pod, container }, attempts, previous, state?.waiting?.reason)
+  return attemptForLogs({ pod, container }, attempts.map(withStartTime), previous, state?.waiting?.reason)
+}
+
+/**
+ * Shields green code: step 5.8 may take the start time 0 to mean that an attempt is still waiting. But an attempt whose
+ * command does not exist has ended with that time.
+ */
+function withStartTime(attempt: ContainerStatus): ContainerStatus {
+  if (attempt.state === 'CONTAINER_CREATED' || attempt.startedAtMs > 0) return attempt
+  return { ...attempt, startedAtMs: attempt.createdAtMs }
 }

@@ -1,6 +1,6 @@
 /**
- * What users need to know about their pods, and step 5.15 does not ask for: their probes, the reason why a
- * container does not run, and the Events of `kubectl describe`.
+ * What users expect of their pods, and step 5.15 does not ask for: their probes, the reason why a container does not
+ * run, the Events of `kubectl describe`, and a grace period that can be shortened.
  *
  * The small kubelet calls a pod ready when its containers run. Until their probes pass, the pod
  * gets all of that report but the word "ready".
@@ -17,6 +17,9 @@ import type { ContainerStatus as Run } from '#kit/contracts/cri.ts'
 import { ContainerProbes, PROBE_FIELDS } from './container-probes.ts'
 import { completeContainer } from './container-status.ts'
 import type { SmallRuntime } from './small-runtime.ts'
+
+/** Upstream gives a container this long, even if its pod was removed by force. */
+const GRACE_AFTER_REMOVAL_MS = 2_000
 
 /** Runs a probe once. Resolves with undefined if it succeeds, and otherwise with the error. */
 export type AskProbe = (
@@ -46,7 +49,8 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
       const status = { name, image, imageID: '', ready: false, restartCount: 0, ...reported }
       statuses.push(completeContainer(pod, { ...status, ready: status.ready && passes }, facts))
     }
-    // The kubelet may have copied the scheduler's complaint, which is out of date for a pod with a node.
+    // Shields green code: the kubelet may have copied the scheduler's complaint, which is out of date for a pod with a
+    // node.
     const conditions = report.conditions?.filter(({ reason }) => reason !== 'Unschedulable')
     return {
       ...report,
@@ -76,14 +80,29 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
     return ofRun.isReady
   }
 
+  /**
+   * Shields green code: a kubelet of step 5.15 may wait for a stop that it has begun, and so miss that a second DELETE
+   * has shortened the grace period.
+   */
+  function shortenStops({ metadata }: Stored<Pod>, deadlineMs: number): void {
+    const secondsLeft = Math.max(0, Math.ceil((deadlineMs - context.clock.now()) / 1000))
+    runtime
+      .shortenStops(metadata.uid, secondsLeft)
+      .catch((error: unknown) => context.log.error(`the pod ${metadata.name} was not stopped earlier`, error))
+  }
+
   const pods = startListWatch<Pod>({
     ...context,
     resource: resources.pods,
     fieldSelector: `spec.nodeName=${nodeName}`,
     handlers: {
-      updated: (pod, old) => recordChanges(events, pod, old),
-      deleted({ metadata, spec }) {
-        for (const { name } of spec?.containers ?? []) probes.delete(`${metadata.uid}/${name}`)
+      updated(pod, old) {
+        recordChanges(events, pod, old)
+        if (old.metadata.deletionTimestamp && deadlineOf(pod) < deadlineOf(old)) shortenStops(pod, deadlineOf(pod))
+      },
+      deleted(pod) {
+        for (const { name } of pod.spec?.containers ?? []) probes.delete(`${pod.metadata.uid}/${name}`)
+        shortenStops(pod, context.clock.now() + GRACE_AFTER_REMOVAL_MS)
       },
     },
   })
@@ -96,6 +115,11 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
     await Promise.all(pods.list().filter(mayChange).map(refresh))
   })
   return completer.client
+}
+
+/** The end of the grace period of a pod that is being deleted. */
+function deadlineOf({ metadata }: Stored<Pod>): number {
+  return Date.parse(metadata.deletionTimestamp!)
 }
 
 /** Whether the completed status can change without a new report of the kubelet. */

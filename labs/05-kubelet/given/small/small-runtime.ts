@@ -19,6 +19,8 @@ const KILLED = 137
 export interface SmallRuntime extends Runtime {
   /** For the given code around the kubelet. */
   factsOf(podUid: string, containerName: string): Promise<ContainerFacts>
+  /** The containers of the pod that are being stopped now get only this much more time. It begins no new stop. */
+  shortenStops(podUid: string, graceSeconds: number): Promise<void>
 }
 
 export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string, clock: Clock): SmallRuntime {
@@ -27,6 +29,8 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
   const failures = new Map<string, StartError>()
   /** The runs that the kubelet has removed, and that are kept for their logs. By id: the id of the sandbox. */
   const hidden = new Map<string, string>()
+  /** The ids of the containers that have got SIGTERM, and have not exited yet. */
+  const stopping = new Set<string>()
   let lastHost = 1n
 
   /** Goes round through the range, so that an address is not used again at once. */
@@ -117,7 +121,15 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
       await cri.startContainer(id).catch((error: unknown) => noteFailure(key, 'RunContainerError', error))
       failures.delete(key)
     },
-    stopContainer: (id, graceSeconds) => cri.stopContainer(id, graceSeconds),
+    stopContainer(id, graceSeconds) {
+      stopping.add(id)
+      return cri.stopContainer(id, graceSeconds).finally(() => stopping.delete(id))
+    },
+    async shortenStops(podUid, graceSeconds) {
+      if (stopping.size === 0) return
+      const runs = (await cri.listContainers({ podUid })).filter(({ id }) => stopping.has(id))
+      await Promise.all(runs.map(({ id }) => cri.stopContainer(id, graceSeconds)))
+    },
     async removeContainer(id) {
       const run = await cri.containerStatus(id)
       if (!run || hidden.has(id)) return
