@@ -97,7 +97,10 @@ function checkSections(pages: readonly LabPage[], proseOf: ProseOf, { lab }: Gui
   return problems
 }
 
-/** The task box of a step must name its files and parts. Each name in it must occur in the code that learners get. */
+/**
+ * The task box of a step must name its files and parts, and begin with only those files that have something to write.
+ * Each name in it must occur in the code that learners get.
+ */
 function checkTasks(proseOf: ProseOf, { lab, stubs, givenCode }: GuideWorld): string[] {
   const knownNames = new Set([...stubs.files.values(), givenCode].join('\n').match(/\w+/g))
   return lab.steps.flatMap((step) => {
@@ -109,6 +112,12 @@ function checkTasks(proseOf: ProseOf, { lab, stubs, givenCode }: GuideWorld): st
     for (const file of step.files) {
       if (!spans.some((span) => span.endsWith(`src/${file}`)))
         problems.push(`the box of ${step.id} does not name src/${file}`)
+    }
+    const heading = codeSpans(box.split('\n\n')[0]!)
+    for (const file of step.files) {
+      const hasTask = tasks.some((task) => task.file.endsWith(`/src/${file}`))
+      if (!hasTask && heading.includes(`src/${file}`))
+        problems.push(`the box of ${step.id} begins with src/${file}, which has nothing to write`)
     }
     for (const { symbol } of tasks) {
       if (!spans.includes(symbol)) problems.push(`the box of ${step.id} does not name the symbol ${symbol}`)

@@ -257,17 +257,24 @@ Or begin with \`npm run lesson scheduler\`.
 
 Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Pop\`.
 `
-  function accepted(text: string): string[] {
+  function accepted(text: string, world = small): string[] {
     const [front = '', page = ''] = text.split(/^(?=# 3\.1)/m)
     const pages = [
       { id: '3.0', source: 'labs/03-scheduler/README.md', markdown: front },
       { id: '3.1', source: 'labs/03-scheduler/guide/01-scheduling-queue.md', markdown: page },
     ]
-    return checkGuide(pages, small).map((problem) => problem.replace(/^\S+\.md: /, ''))
+    return checkGuide(pages, world).map((problem) => problem.replace(/^\S+\.md: /, ''))
   }
 
   it('accepts a right guide', () => {
     expect(accepted(guide)).toEqual([])
+  })
+
+  it('finds a box that begins with a file in which there is nothing to write', () => {
+    const tasks = small.stubs.tasks.map((task) => ({ ...task, file: 'labs/03-scheduler/src/cache.ts' }))
+    expect(accepted(guide, { ...small, stubs: { ...small.stubs, tasks } })).toContain(
+      'the box of 3.1 begins with src/queue.ts, which has nothing to write',
+    )
   })
 
   it.each([

@@ -4,7 +4,7 @@
  * **finalizer**, and a **grace period** above 0. Neither of them ends just because time passes.
  *
  * Guarantees: an object that is held is never removed. A marked object is removed as soon as nothing holds it. A
- * deletion is never cancelled, and never postponed.
+ * deletion is never cancelled, and its grace period never grows.
  *
  * Source: apiserver `pkg/registry/rest/delete.go` (BeforeDelete), `pkg/registry/generic/registry/store.go`
  * (deletionFinalizersForGarbageCollection, deleteWithoutFinalizers); kubernetes `pkg/registry/core/pod/strategy.go`.

@@ -22,7 +22,7 @@ import { isServiceChain } from '#proxy/given/chain-names.ts'
  *
  * - Afterwards, each wanted chain has exactly the wanted rules, in their order. Equal rules have equal texts.
  * - The kernel's own chains (`BUILT_IN_CHAINS`) are the exception: they always exist, and other programs have rules in
- *   them. They keep all their rules, and have each wanted rule once, at any position.
+ *   them. They keep all their rules. A wanted rule is added, at any position, only if the chain does not have it yet.
  * - A chain for which `isServiceChain` is true is deleted, unless it is wanted. Other unwanted chains belong to other
  *   programs.
  * - The text has no line for a chain or a table that stays the same. If nothing changes, it is empty.

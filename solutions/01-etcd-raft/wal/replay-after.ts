@@ -33,7 +33,9 @@ export function usableSnapshots<Id extends Pick<SnapshotMetadata, 'index' | 'ter
  *
  * A record may have a `snapshot`, of one of two kinds. Either the member took the snapshot itself, and kept its log. Or
  * a leader sent the snapshot because the member's log lacked the snapshot's last entry, and the snapshot replaced the
- * whole log (`replaceLog`). The record does not say which. Snapshots before `snapshot.index` no longer matter.
+ * whole log (`replaceLog`). The record does not say which, but the records before it do: it is the member's own snapshot
+ * only if the log at that point has the snapshot's last entry, with the same term. If that entry is missing, the
+ * snapshot has replaced the log. Snapshots before `snapshot.index` no longer matter.
  *
  * Examples, where S(6, 4) is the record of a snapshot up to entry 6 of term 4:
  *

@@ -125,8 +125,8 @@ export function change(
  * What the caller does after etcd's `answer` to a `change`: it is `done`, or it decides again about `current`.
  *
  * `done` goes to the client: the object that was put or removed, with the version of this write. `current` is what etcd
- * has now, or undefined if the key does not exist. Either may be the `current` of a later `change`, which must succeed
- * if nobody touches this key in between. Other keys are written all the time.
+ * has now, or undefined if the key does not exist. Either may be the `current` of a later `change`, except for an object
+ * that was removed. That `change` must succeed if nobody touches this key in between. Other keys are written all the time.
  *
  * @lab 2.3 Handle the answer to that transaction
  */

@@ -61,10 +61,11 @@ export type BindingStep =
  * is called again after each write, and after a crash between the two. So do not ask what was done last; look at what the
  * two objects say.
  *
- * A claim that cannot have its volume is `Pending`. But if it was bound before, it is `Lost`: the data was in that volume.
+ * A claim is `Pending` if there is no such volume, or if the volume has a `claimRef` that does not mean this claim. But if
+ * the claim was bound before, it is `Lost` instead: the data was in that volume.
  * It was bound before if it has a `volumeName` and the annotation `BIND_COMPLETED`
  * (#controllers/given/volumes/claims.ts), which the controller writes together. Users write a `volumeName` alone, to
- * ask for a certain volume.
+ * ask for a certain volume. Your caller has checked that such a volume fits the claim.
  *
  * @lab 4.17 Take the next step
  */
