@@ -95,7 +95,8 @@ class PodHandlers {
       cache.setPod(pod)
       moves.movePodsHelpedBy({ kind: 'Pod', before: previous, after: pod })
     } else if (!ignoresStartTimes && pod.status?.startTime !== previous.status?.startTime) {
-      // Keeps the promise that preemption knows how long each pod has run. No waiting pod is helped by that.
+      // Shields green code: keeps the promise that preemption knows how long each pod has run. No waiting pod is helped
+      // by that.
       cache.setPod(pod)
     }
   }

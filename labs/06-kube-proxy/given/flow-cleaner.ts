@@ -46,8 +46,8 @@ export class FlowCleaner {
   }
 
   /**
-   * `staleFlows` compares only addresses, so it gets the flows of one reply port at a time, and is promised that the
-   * endpoints which it sees listen at that port.
+   * Shields green code: `staleFlows` compares only addresses, so it gets the flows of one reply port at a time, and is
+   * promised that the endpoints which it sees listen at that port.
    */
   #staleOf(
     flows: readonly ListedFlow[],

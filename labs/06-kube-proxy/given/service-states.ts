@@ -117,7 +117,7 @@ export function serviceKeyOf({ metadata }: Stored<EndpointSlice>): string {
   return `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`
 }
 
-/** The API server sends `null` for an empty list of a slice, which its type does not say. */
+/** Shields green code: the API server sends `null` for an empty list of a slice, which its type does not say. */
 function withLists(slice: EndpointSlice): EndpointSlice {
   return { ...slice, endpoints: slice.endpoints ?? [], ports: slice.ports ?? [] }
 }

@@ -40,7 +40,10 @@ export class Write implements StoreWrite {
     return this.#index.keysIn(range)
   }
 
-  /** `nextKeyValue` may return the fields in any order, but checksums need the order in which a snapshot restores them. */
+  /**
+   * Shields green code: `nextKeyValue` may return the fields in any order, but checksums need the order in which a
+   * snapshot restores them.
+   */
   set({ key, createRevision, modRevision, version, value, lease }: KeyValue): void {
     const kv = { key, createRevision, modRevision, version, value, lease }
     this.#append(key, { revision: this.writeRevision, kv })

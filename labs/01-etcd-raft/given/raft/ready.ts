@@ -69,8 +69,8 @@ export function noteDone(raft: RaftState, ready: Ready): void {
 }
 
 /**
- * Keeps the promise to `applyChange` that a change adds, promotes or removes a member. The entry that only gives a
- * member a new address adds it again, in the role that it has.
+ * Shields green code: keeps the promise to `applyChange` that a change adds, promotes or removes a member. The entry
+ * that only gives a member a new address adds it again, in the role that it has.
  */
 function changesMembers({ voters, learners }: RaftState, { kind, member }: MembershipChange): boolean {
   if (kind === 'Remove') return true

@@ -102,7 +102,10 @@ export class LeaseKeeper {
     }
   }
 
-  /** Keeps the promise that the lessor knows whether this member leads, also before the new role has reached the disk. */
+  /**
+   * Shields green code: keeps the promise that the lessor knows whether this member leads, also before the new role has
+   * reached the disk.
+   */
   #lessor(): Lessor {
     const { lessor, isLeader, clock } = this.#options
     lessor.setLeader(isLeader(), clock.now())

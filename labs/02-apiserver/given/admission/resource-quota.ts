@@ -121,7 +121,9 @@ function quotaStoreOf(namespace: string, objects: ObjectStore): QuotaStore {
   }
 }
 
-/** A dry run charges nothing, but keeps the promise of `QuotaStore` that `update` calls `decide`. */
+/**
+ * Shields green code: a dry run charges nothing, but keeps the promise of `QuotaStore` that `update` calls `decide`.
+ */
 function readOnly({ read }: QuotaStore): QuotaStore {
   return {
     read,

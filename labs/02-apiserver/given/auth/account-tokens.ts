@@ -104,7 +104,8 @@ export function createAccountTokens(options: AccountTokenOptions, sources: Sourc
       if (!isClaims(claims)) return undefined
       const accepted = acceptedAudiences(claims, { issuer, audiences: wanted, nowSeconds: nowSeconds() })
       if (accepted.length === 0) return undefined
-      // Keeps the promise to `bindingHolds` that a binding has only its namespace and the objects to check.
+      // Shields green code: keeps the promise to `bindingHolds` that a binding has only its namespace and the objects
+      // to check.
       const { warnafter: _, ...binding } = claims['kubernetes.io']
       if (!bindingHolds(binding, await foundObjects(sources, binding), nowSeconds())) return undefined
       return { user: userOfClaims(claims), audiences: accepted }
@@ -229,15 +230,18 @@ export class TokenHolders {
 }
 
 /**
- * A user who is known already, with the groups that `authenticate` gives to everybody. Step 2.11 is only about names,
- * uids and groups, so the user's `extra` is kept here.
+ * A user who is known already, with the groups that `authenticate` gives to everybody. Shields green code: step 2.11 is
+ * only about names, uids and groups, so the user's `extra` is kept here.
  */
 function authenticated(user: UserInfo): UserInfo {
   const { groups } = userInOrder({ bearerToken: 'known' }, new Map([['known', user]]))
   return { ...user, groups }
 }
 
-/** Step 2.11 may put `AUTHENTICATED_GROUP` anywhere, but clients and webhooks see it last, as with upstream. */
+/**
+ * Shields green code: step 2.11 may put `AUTHENTICATED_GROUP` anywhere, but clients and webhooks see it last, as with
+ * upstream.
+ */
 function userInOrder(credentials: Credentials, tokens: TokenTable): UserInfo {
   const user = authenticate(credentials, tokens)
   if (!user.groups.includes(AUTHENTICATED_GROUP)) return user

@@ -43,8 +43,8 @@ function strategically(object: ApiObject, patch: JsonMap): JsonMap {
 }
 
 /**
- * Step 2.8 does not say that an object may store directives, as the `data` of a ControllerRevision does, so the fields
- * that a patch does not name are kept here.
+ * Shields green code: step 2.8 does not say that an object may store directives, as the `data` of a ControllerRevision
+ * does, so the fields that a patch does not name are kept here.
  */
 function untouchedFields(object: ApiObject, patch: JsonMap): JsonMap {
   if ('$patch' in patch || '$retainKeys' in patch) return {}

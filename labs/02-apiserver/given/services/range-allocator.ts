@@ -85,7 +85,8 @@ export class RangeAllocator {
   async #update(change: (bitmap: Bitmap) => Bitmap): Promise<void> {
     await this.#objects.guaranteedUpdate(this.#key, async (current) => {
       const data = (current as Partial<RangeAllocation> | undefined)?.data
-      // Keeps the promise that a bitmap is a plain Uint8Array: a Buffer may share its memory with others.
+      // Shields green code: keeps the promise that a bitmap is a plain Uint8Array: a Buffer may share its memory with
+      // others.
       const bitmap = data === undefined ? this.#empty() : new Uint8Array(Buffer.from(data, 'base64'))
       const put: RangeAllocation = {
         kind: 'RangeAllocation',

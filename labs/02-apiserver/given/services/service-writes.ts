@@ -100,7 +100,8 @@ export async function afterServiceRemoval(
 ): Promise<void> {
   await context.addresses.release(service)
   const removal = context.objects.guaranteedUpdate(storageKey(ENDPOINTS, namespace, name), async (current) => {
-    // Keeps the promise to step 2.3 that only an existing object is removed: the Endpoints controller may be faster.
+    // Shields green code: keeps the promise to step 2.3 that only an existing object is removed: the Endpoints
+    // controller may be faster.
     if (!current) throw notFound(resources.endpoints, name)
     return { remove: true }
   })

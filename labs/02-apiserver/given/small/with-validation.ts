@@ -60,8 +60,8 @@ export function withValidation(api: Api, { row, options }: Target): Api {
   }
 
   /**
-   * An API server may keep the old generation, as it keeps the uid. Then the status is set back instead. Otherwise,
-   * `kubectl rollout status` would take the counts of the old template for those of the new one.
+   * Shields green code: an API server may keep the old generation, as it keeps the uid. Then the status is set back
+   * instead. Otherwise, `kubectl rollout status` would take the counts of the old template for those of the new one.
    */
   async function markUnobserved(ref: Ref, written: Item): Promise<Item> {
     const { generation = 0 } = written.metadata

@@ -25,7 +25,10 @@ export function schedulerInCluster(run: (context: Context) => Promise<void>, con
   return runComponent(run, { ...context, client: withNamedBindings(context.client) })
 }
 
-/** The big API server demands the pod's name in the Binding as well as in the path. Step 3.13 does not. */
+/**
+ * Shields green code: the big API server demands the pod's name in the Binding as well as in the path. Step 3.13 does
+ * not.
+ */
 function withNamedBindings(client: ApiClient): ApiClient {
   return {
     ...client,

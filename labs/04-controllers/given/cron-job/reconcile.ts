@@ -46,7 +46,7 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
   )
   const dueMs = latestOf(schedule, lastMs, nowMs, spec.startingDeadlineSeconds)
   const step = cronStep(cronJob, active, dueMs === undefined ? undefined : freeMinute(dueMs, own))
-  // By name, because `cronStep` may return copies of the Jobs.
+  // Shields green code: compares by name, because `cronStep` may return copies of the Jobs.
   const replaced = new Set(step.replace.map((job) => job.metadata.name))
   const remaining = active.filter((job) => !replaced.has(job.metadata.name))
   const nextMs = nextOf(schedule, lastMs, nowMs)
@@ -87,8 +87,8 @@ function latestOf(schedule: ValidSchedule, sinceMs: number, nowMs: number, deadl
 }
 
 /**
- * A later `sinceMs` with the same latest time. Step 4.12 accepts a `latestDue` that follows the times by recursion, so it
- * gets those of one day at most.
+ * A later `sinceMs` with the same latest time. Shields green code: step 4.12 accepts a `latestDue` that follows the
+ * times by recursion, so it gets those of one day at most.
  */
 function withinADayOfLatest(fields: CronFields, sinceMs: number, nowMs: number): number {
   let fromMs = sinceMs

@@ -57,7 +57,8 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
   return allReplicaSets(rollout).flatMap((replicaSet): Action[] => {
     const { name } = replicaSet.metadata
     const isNew = replicaSet === rollout.newReplicaSet
-    // The tests of `proportionalSizes` accept a rounding that ends below 0, and the API server would refuse that size.
+    // Shields green code: the tests of `proportionalSizes` accept a rounding that ends below 0, and the API server
+    // would refuse that size.
     const size = scaleTo[name] === undefined ? undefined : Math.max(0, scaleTo[name])
     const annotations = {
       ...(isNew ? annotationsOfNew(rollout) : replicaSet.metadata.annotations),
@@ -84,7 +85,10 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
   })
 }
 
-/** `revisionAnnotations` may count with `revisionOf`, which rounds huge revisions, so those are counted here. */
+/**
+ * Shields green code: `revisionAnnotations` may count with `revisionOf`, which rounds huge revisions, so those are
+ * counted here.
+ */
 function annotationsOfNew({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Record<string, string> {
   const annotations = revisionAnnotations(deployment, newReplicaSet, oldReplicaSets)
   const revision = oldReplicaSets

@@ -111,7 +111,10 @@ export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoop
   }
 }
 
-/** The queue and its rate limiter may rely on a time that never falls, although a machine's clock can be set back. */
+/**
+ * Shields green code: the queue and its rate limiter may rely on a time that never falls, although a machine's clock
+ * can be set back.
+ */
 function steadyTimeOf(clock: Clock): () => number {
   let lastMs = Number.NEGATIVE_INFINITY
   let setBackMs = 0

@@ -65,7 +65,7 @@ function waitFor(
   { namespace, contents, nowMs }: NamespaceWorld,
   { actions }: Decision,
 ): Action[] {
-  // Step 4.8 may send its deletions together.
+  // Shields green code: step 4.8 may send its deletions together.
   const deletions = oneByOne(actions).filter((action) => action.do === 'delete')
   const status = remainingStatus(namespace, [...contents, ...left], nowMs, problems)
   return [...deletions, ...writeStatus('namespaces', namespace, status)]

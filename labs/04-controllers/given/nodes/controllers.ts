@@ -112,7 +112,8 @@ export function startTaintEvictionController(context: ControllerContext): Contro
     const node = nodes.get(pod.spec?.nodeName ?? '')
     const taints = (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
     const nowMs = context.clock.now()
-    // By content, because `wantedTaints` may write the fields of the same taints in another order.
+    // Shields green code: compares by content, because `wantedTaints` may write the fields of the same taints in
+    // another order.
     const sinceMs = before && isSameJson(before.taints, taints) ? before.sinceMs : nowMs
     const { actions, requeueAfterMs } = reconcileEviction({ pod, node, seenMs: sinceMs, nowMs })
     const isDue = requeueAfterMs !== undefined

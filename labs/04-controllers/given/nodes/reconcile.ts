@@ -66,7 +66,7 @@ function startsEviction({ spec }: Node, wanted: readonly Taint[] = []): boolean 
 function withoutEviction({ spec }: Node, wanted: readonly Taint[] | undefined): readonly Taint[] | undefined {
   const current = spec?.taints ?? []
   const allowed = wanted?.filter((taint) => !evicts(taint))
-  // By content, because `wantedTaints` may return copies of the taints that stay.
+  // Shields green code: compares by content, because `wantedTaints` may return copies of the taints that stay.
   return isSameJson(allowed, current) ? undefined : allowed
 }
 

@@ -98,7 +98,10 @@ export function startReplicaSetController(
   return controller
 }
 
-/** Step 4.3 accepts its writes with any `resource`, so this sends the patches to pods, and the status to the owner. */
+/**
+ * Shields green code: step 4.3 accepts its writes with any `resource`, so this sends the patches to pods, and the
+ * status to the owner.
+ */
 function withItsResource(action: Action, ofOwner: ReplicatorResource): Action {
   if (action.do !== 'patch' && action.do !== 'update') return action
   return { ...action, resource: action.subresource === 'status' ? ofOwner : 'pods' }

@@ -24,7 +24,9 @@ export function admittingRuntime(context: Context, { name: nodeName, allocatable
     events.record(eventSubject(pod), event.type, reason, event.message)
   }
 
-  /** Step 5.15 lets your kubelet report a pod while it starts that pod, so its copy may be outdated. */
+  /**
+   * Shields green code: step 5.15 lets your kubelet report a pod while it starts that pod, so its copy may be outdated.
+   */
   async function writeStatus(pod: Stored<Pod>, changes: PodStatus, triesLeft = MAX_WRITES): Promise<void> {
     try {
       await context.client.update(resources.pods, { ...pod, status: { ...pod.status, ...changes } }, 'status')

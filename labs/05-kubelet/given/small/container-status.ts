@@ -27,7 +27,10 @@ export function completeContainer(pod: Pod, report: ContainerStatus, facts: Cont
   }
 }
 
-/** A kubelet may send back what it has read. A state that was made here is no report, and may be out of date. */
+/**
+ * Shields green code: a kubelet may send back what it has read. A state that was made here is no report, and may be out
+ * of date.
+ */
 function ownState({ state, containerID }: ContainerStatus): ContainerState {
   const isOurs = containerID?.startsWith(ID_PREFIX) || START_REASONS.some((reason) => reason === state?.waiting?.reason)
   return isOurs ? {} : (state ?? {})

@@ -41,7 +41,8 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     return { phase: 'Failed', reason: end.reason, message: end.message, conditions, startTime, qosClass: qos }
   }
   const succeeded = passedInitContainers(pod, runtime).filter((container) => !isSidecar(container))
-  // `containerStatus` tests an old reason with `shouldRestart`, which does not know that an init container is done.
+  // Shields green code: `containerStatus` tests an old reason with `shouldRestart`, which does not know that an init
+  // container is done.
   const waiting = { ...input.waiting }
   for (const { name } of succeeded) delete waiting[name]
   const statuses = withSidecarStatuses(containerStatuses({ ...input, waiting }), input)

@@ -37,8 +37,8 @@ export function computeActions(pod: Pod, actual: RuntimePodStatus, probes: Probe
 }
 
 /**
- * Keeps the promise that an init container never runs again once a later container is there. A sidecar does, so from
- * then on, it is left out, as if it had succeeded and been removed.
+ * Shields green code: keeps the promise that an init container never runs again once a later container is there. A
+ * sidecar does, so from then on, it is left out, as if it had succeeded and been removed.
  */
 function withSidecarsAsInitContainers(pod: Pod, status: RuntimePodStatus, probes: ProbeResults): RuntimePodStatus {
   const sidecars = sidecarsOf(pod)
@@ -48,7 +48,8 @@ function withSidecarsAsInitContainers(pod: Pod, status: RuntimePodStatus, probes
     if (!sidecar) return one
     if (passed.includes(sidecar)) return []
     const shown = asInitContainer(one, hasStarted(sidecar, one, probes))
-    // Step 5.10 may keep the exit code, but step 5.2 may rely on it being 0 in an attempt that has not exited.
+    // Shields green code: step 5.10 may keep the exit code, but step 5.2 may rely on it being 0 in an attempt that has
+    // not exited.
     return shown.state === 'CONTAINER_EXITED' ? shown : { ...shown, exitCode: 0 }
   })
   return { ...status, containers }

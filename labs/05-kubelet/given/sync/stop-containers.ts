@@ -30,7 +30,10 @@ export async function stopEverything(parts: SyncParts, pod: Stored<Pod>, status:
   await Promise.all(plan.sandboxes.map((id) => parts.runtime.stopPodSandbox(id)))
 }
 
-/** Keeps the promise that `stopOrder` finds each running container among the init containers or the app containers. */
+/**
+ * Shields green code: keeps the promise that `stopOrder` finds each running container among the init containers or the
+ * app containers.
+ */
 function withEphemeralAsApps(pod: Pod): Pod {
   const { containers = [], ephemeralContainers = [] } = pod.spec ?? {}
   return { ...pod, spec: { ...pod.spec, containers: [...containers, ...(ephemeralContainers as Container[])] } }

@@ -78,8 +78,8 @@ export function endpointsOfSlices(slices: readonly Stored<EndpointSlice>[]): Rea
 }
 
 /**
- * Step 6.9 is promised a subset as in an Endpoints object, which has neither `null` nor "" as the name of a port.
- * `ready` is true if it is not given.
+ * Shields green code: step 6.9 is promised a subset as in an Endpoints object, which has neither `null` nor "" as the
+ * name of a port. `ready` is true if it is not given.
  */
 function subsetOf({ endpoints, ports }: EndpointSlice): EndpointSubset {
   const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false)

@@ -38,7 +38,10 @@ const REPLIES = [
 ] as const
 const REPLY = /(?<=--reject-with )\S+/g
 
-/** Whatever spelling of a rule the tests of the steps accept, the result means the same to `ip6tables`. */
+/**
+ * Shields green code: whatever spelling of a rule the tests of the steps accept, the result means the same to
+ * `ip6tables`.
+ */
 export function toIp6tables(text: string): string {
   return (
     text

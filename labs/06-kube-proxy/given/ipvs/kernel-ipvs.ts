@@ -140,7 +140,10 @@ export class KernelIpvs {
   }
 }
 
-/** The tests of step 6.13 accept any options in a deletion, but `ipvsadm` accepts only those that say what to delete. */
+/**
+ * Shields green code: the tests of step 6.13 accept any options in a deletion, but `ipvsadm` accepts only those that
+ * say what to delete.
+ */
 function withPlainDeletions(changes: string): string {
   const lines = changes.split('\n').map((line) => {
     const [command, service, address, ...options] = line.trim().split(/\s+/)

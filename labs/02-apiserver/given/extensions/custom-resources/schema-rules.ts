@@ -35,7 +35,8 @@ export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
  */
 export function inSchema<T extends ApiObject>(object: T, schema: Schema | undefined): T {
   const current = schema && (withDefaults(pruned(object, pruningSchemaOf(schema), []), schema) as T)
-  // By content, because step 2.17 may return a copy in another order, which a write would store as a new version.
+  // Shields green code: compares by content, because step 2.17 may return a copy in another order, which a write would
+  // store as a new version.
   return !current || isSameJson(current, object) ? object : { ...current, metadata: object.metadata }
 }
 
@@ -55,7 +56,10 @@ const ANYTHING: Schema = {
   },
 }
 
-/** Keeps the promise to `pruned` that each list has `schema.items`, also in a field that may hold any JSON. */
+/**
+ * Shields green code: keeps the promise to `pruned` that each list has `schema.items`, also in a field that may hold
+ * any JSON.
+ */
 function withItems(schema: Schema): Schema {
   const { items, properties, additionalProperties } = schema
   const fields = properties && Object.entries(properties).map(([name, field]) => [name, withItems(field)])
