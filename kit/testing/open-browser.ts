@@ -20,6 +20,8 @@ const LEAN_CHROMIUM = [
   '--disable-features=InitialWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup',
   // The next page uses the process of the previous one, which ends with its Workers.
   '--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument,SpareRendererForSitePerProcess',
+  // A test's Workers end so soon that most optimizations and collections of garbage do not pay.
+  '--js-flags=--invocation-count-for-maglev=2000 --invocation-count-for-turbofan=30000 --min-semi-space-size=16',
 ]
 /** Without a graphics card, the CPU draws each frame. */
 const LEAN_FIREFOX = { 'layout.frame_rate': 15, 'dom.ipc.processPrelaunch.enabled': false }

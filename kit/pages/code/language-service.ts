@@ -12,7 +12,7 @@ import type { Remark } from '#course/diagnostics/remark.ts'
 import type { ImportPatterns } from '#loading/resolve-import.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import { LIB_FOLDER, lineAt, type SourcePlace } from '../course-data/source-address.ts'
-import { unpackChunk } from '../linker/chunk.ts'
+import { parseChunk } from '../linker/chunk.ts'
 import type { Host } from '../linker/program.ts'
 
 export interface Edit {
@@ -36,7 +36,7 @@ export interface Description {
 export type LanguageService = ReturnType<typeof createLanguageService>
 
 export interface LanguageInput {
-  /** Packed texts by path, with `package.json`. */
+  /** Texts by path, as the JSON of their chunks, with `package.json`. */
   readonly chunks: readonly string[]
   /** The files whose exports are offered for import. */
   readonly roots: readonly string[]
@@ -62,7 +62,7 @@ const PREFERENCES: ts.UserPreferences = {
 }
 
 export async function run({ chunks, roots }: LanguageInput, host: Host): Promise<void> {
-  const texts = chunks.flatMap((chunk) => [...unpackChunk(chunk)])
+  const texts = chunks.flatMap((chunk) => [...parseChunk(chunk)])
   const service = createLanguageService(new Map(texts), roots)
   host.listen(async ({ changed, method, args }: LanguageRequest) => {
     service.update(changed)

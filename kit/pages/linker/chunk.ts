@@ -2,20 +2,17 @@
  * Modules as a script: a page that was opened as a file may load scripts, but no other data. The texts are compressed,
  * so the site fits on any stick, and a search in its files finds no answers.
  */
-import { gunzipSync, strFromU8 } from 'fflate'
 
-/**
- * The reverse of `packChunk`: texts by name. This runs in Workers, so it uses no streams. If a Worker is ended while it
- * pipes a stream, Chromium can crash with the whole tab.
- */
-export function unpackChunk(packed: string): ReadonlyMap<string, string> {
-  const json = strFromU8(gunzipSync(decodeBase64(packed)))
+/** The texts of a chunk by name. @param json as `unpackText` returns it */
+export function parseChunk(json: string): ReadonlyMap<string, string> {
   return new Map(Object.entries(JSON.parse(json) as Record<string, string>))
 }
 
 /**
- * Unpacks data or a shared link. Call it only in the page, never in a Worker. Unlike fflate, the browser compares the
- * checksum, so it notices a damaged link. Rejects with a RangeError as soon as the text is longer than `maxBytes`.
+ * Unpacks a chunk, data or a shared link. The browser compares the checksum, so it notices a damaged link. Rejects with
+ * a RangeError as soon as the text is longer than `maxBytes`.
+ *
+ * Call it only in the page. If a Worker is ended while it pipes a stream, Chromium can crash with the whole tab.
  */
 export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
   const bytes = decodeBase64(packed)

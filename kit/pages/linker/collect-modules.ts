@@ -74,7 +74,7 @@ export function createCollector(root: string, replaced: ReadonlyMap<string, stri
   }
 }
 
-/** A script with modules, for `unpackChunk`. */
+/** A script with modules, for `unpackText` and `parseChunk`. */
 export function packChunk(name: string, texts: ModuleTexts): string {
   return packedScript(name, JSON.stringify(Object.fromEntries(texts)))
 }

@@ -1,6 +1,6 @@
 /** The program that a page runs in its Worker. */
 export interface WorkerRequest {
-  /** Packed modules. One of them has package.json. */
+  /** Modules, as the JSON of their chunks. One of them has package.json. */
   readonly chunks: readonly string[]
   /** Folders that stand in the place of others. */
   readonly moved: Readonly<Record<string, string>>

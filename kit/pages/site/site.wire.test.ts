@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readingPath } from '#course/guides/reading-path.ts'
@@ -9,7 +10,7 @@ import { readingPage } from '../book/book.ts'
 import { parseSourceAddress } from '../course-data/source-address.ts'
 import { unseenSteps } from '../course-data/unseen-steps.ts'
 import { fileOf, leadsToItsPage, MOVED_PAGES, movedAddress } from '../frame/moved-headings.ts'
-import { unpackChunk } from '../linker/chunk.ts'
+import { parseChunk } from '../linker/chunk.ts'
 import type { SiteFiles } from './site-files.ts'
 
 let files: SiteFiles
@@ -18,7 +19,10 @@ beforeAll(async () => {
 })
 
 describe('the site', () => {
-  const textsIn = (script: string) => unpackChunk(String(files.get(script)).split("'").at(-2)!)
+  const textsIn = (script: string) => {
+    const packed = String(files.get(script)).split("'").at(-2)!
+    return parseChunk(gunzipSync(Buffer.from(packed, 'base64')).toString())
+  }
   const pages = () =>
     [...files].filter(([name]) => name.endsWith('.html')).map(([name, text]) => [name, String(text)] as const)
 

@@ -3,7 +3,7 @@
  */
 import type { Lab, Step } from '#course/catalog.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
-import { loadChunk, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
+import { loadText, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'
 
 /** Resolves with undefined if there is no answer. */
@@ -28,7 +28,7 @@ export function createLanguageClient(
       const names = ['package-types', 'kit-sources', `lab-${data.lab.number}-sources`]
       if (step.whole) names.push('cluster-sources')
       const roots = [...data.importable, ...(step.whole ? data.importableInWhole : [])]
-      const input: LanguageInput = { chunks: await Promise.all(names.map(loadChunk)), roots }
+      const input: LanguageInput = { chunks: await Promise.all(names.map(loadText)), roots }
       const program = startProgram<void, never>({
         chunks: ['language-service'],
         moved: {},

@@ -53,8 +53,8 @@ export function startProgram<Result, Sign>({
       if ('question' in data) questions.delete(data.question)
     }
   })
-  Promise.all(chunks.map(loadChunk)).then(
-    (packed) => worker.postMessage({ ...request, chunks: packed } satisfies WorkerRequest),
+  Promise.all(chunks.map(loadText)).then(
+    (texts) => worker.postMessage({ ...request, chunks: texts } satisfies WorkerRequest),
     (error) => worker.onerror?.(new ErrorEvent('error', { message: String(error) })),
   )
   return {
@@ -77,7 +77,12 @@ export async function loadChunk(name: string): Promise<string> {
   return site.kitChunks![name]!
 }
 
+/** The JSON in a script of the site, by the script's name. */
+export async function loadText(name: string): Promise<string> {
+  return unpackText(await loadChunk(name))
+}
+
 /** Packed data of the site, by the name of its script. */
 export async function loadJson<Value>(name: string): Promise<Value> {
-  return JSON.parse(await unpackText(await loadChunk(name))) as Value
+  return JSON.parse(await loadText(name)) as Value
 }

@@ -1,5 +1,5 @@
 /** The Worker's own code. All else comes as modules in the first message. */
-import { unpackChunk } from '../../linker/chunk.ts'
+import { parseChunk } from '../../linker/chunk.ts'
 import { readableStack } from '../../linker/evaluate.ts'
 import { createLinker } from '../../linker/linker.ts'
 import type { Host, Program, WorkerAnswer, WorkerQuestion, WorkerRequest } from '../../linker/program.ts'
@@ -16,7 +16,7 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest | WorkerQuesti
 
 async function runProgram({ chunks, moved, program, input }: WorkerRequest): Promise<void> {
   try {
-    const linker = createLinker(new Map(chunks.flatMap((chunk) => [...unpackChunk(chunk)])), moved)
+    const linker = createLinker(new Map(chunks.flatMap((chunk) => [...parseChunk(chunk)])), moved)
     await linker.load('kit/pages/linker/node/globals.ts')
     const { run } = (await linker.load(program)) as { run: Program<unknown, unknown> }
     const host: Host = {
