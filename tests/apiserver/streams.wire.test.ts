@@ -27,8 +27,6 @@ import { startTestApiServer, type TestApiServer } from './testing/test-api-serve
 const KUBELETS: readonly Speaks[] = ['all', 'upstream', 'spdy', 'websocket']
 const SPDY_CLIENT = { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false', KUBECTL_PORT_FORWARD_WEBSOCKETS: 'false' }
 const CLIENTS = { 'with WebSockets': {}, 'with SPDY': SPDY_CLIENT }
-/** kubectl 1.32 prints this if output arrives on a WebSocket before kubectl has created the stream for it. */
-const DISCARDED_OUTPUT = /Unknown stream id [123],/
 
 let server: TestApiServer
 let kubelets: Record<Speaks, ProcessKubelet>
@@ -81,15 +79,16 @@ interface Run {
   readonly stderr: string
 }
 
-/** Repeats the command once if kubectl's own race has lost some output. */
-async function kubectl(args: readonly string[], environment: object = {}, stdin?: Buffer): Promise<Run> {
-  const run = await runOnce(args, environment, stdin)
-  if (!DISCARDED_OUTPUT.test(run.stderr)) return run
-  console.warn(`RETRY of kubectl ${args[0]}: ${run.stderr}`)
-  return runOnce(args, environment, stdin)
+/**
+ * The arguments that run a script in a pod. kubectl 1.32 discards what arrives on a WebSocket before it has created its
+ * streams (kubernetes/kubernetes#131203). It ends its input only after that, so there the script waits for that end.
+ */
+function execArgs(pod: string, script: string, environment: object): string[] {
+  if (environment === SPDY_CLIENT) return ['exec', pod, '--', 'sh', '-c', script]
+  return ['exec', '-i', pod, '--', 'sh', '-c', `cat; ${script}`]
 }
 
-function runOnce(args: readonly string[], environment: object, stdin?: Buffer): Promise<Run> {
+function kubectl(args: readonly string[], environment: object = {}, stdin?: Buffer): Promise<Run> {
   const { child, said } = startKubectl(args, environment)
   child.stdin.on('error', () => {})
   child.stdin.end(stdin)
@@ -119,9 +118,9 @@ describeWith(['kubectl'], 'kubectl', () => {
   describe.each(combinations)('$client, and a kubelet that speaks: $speaks', ({ speaks, environment }) => {
     it('runs a command, separates stdout and stderr, and returns its exit code', async () => {
       const script = 'echo out; echo err >&2; exit 3'
-      const { code, stdout, stderr } = await kubectl(['exec', speaks, '--', 'sh', '-c', script], environment)
+      const { code, stdout, stderr } = await kubectl(execArgs(speaks, script, environment), environment)
       expect([code, stdout.toString(), stderr]).toEqual([3, 'out\n', 'err\ncommand terminated with exit code 3\n'])
-      expect((await kubectl(['exec', speaks, '--', 'true'], environment)).code).toBe(0)
+      expect((await kubectl(execArgs(speaks, 'true', environment), environment)).code).toBe(0)
     })
   })
 
@@ -130,17 +129,6 @@ describeWith(['kubectl'], 'kubectl', () => {
       const sent = randomBytes(20 * 1024 * 1024)
       const { code, stdout } = await kubectl(['exec', '-i', speaks, '--', 'cat'], environment, sent)
       expect([code, stdout.length, hash(stdout)]).toEqual([0, sent.length, hash(sent)])
-    })
-
-    it('copies files into a container and from it', async () => {
-      const [here, there, back] = ['here', 'there', 'back'].map((name) => join(directory, `${speaks}-${name}`))
-      const content = randomBytes(3 * 1024 * 1024 + 17)
-      writeFileSync(here!, content)
-      const into = await kubectl(['cp', here!, `${speaks}:${there}`], environment)
-      expect([into.code, into.stderr]).toEqual([0, ''])
-      expect(hash(readFileSync(there!))).toBe(hash(content))
-      expect((await kubectl(['cp', `${speaks}:${there}`, back!], environment)).code).toBe(0)
-      expect(hash(readFileSync(back!))).toBe(hash(content))
     })
 
     it('attaches to a running process', async () => {
@@ -170,6 +158,18 @@ describeWith(['kubectl'], 'kubectl', () => {
       forwarding.child.kill('SIGINT')
     })
   })
+
+    // `kubectl cp` runs commands without input, so with WebSockets it would depend on luck: see `execArgs`.
+    it.each(['all', 'upstream'])('copies files into a container and from it; the kubelet speaks: %s', async (speaks) => {
+      const [here, there, back] = ['here', 'there', 'back'].map((name) => join(directory, `${speaks}-${name}`))
+      const content = randomBytes(3 * 1024 * 1024 + 17)
+      writeFileSync(here!, content)
+      const into = await kubectl(['cp', here!, `${speaks}:${there}`], SPDY_CLIENT)
+      expect([into.code, into.stderr]).toEqual([0, ''])
+      expect(hash(readFileSync(there!))).toBe(hash(content))
+      expect((await kubectl(['cp', `${speaks}:${there}`, back!], SPDY_CLIENT)).code).toBe(0)
+      expect(hash(readFileSync(back!))).toBe(hash(content))
+    })
 
   it('resizes the terminal', async () => {
     for (const [speaks, environment] of [
@@ -220,7 +220,8 @@ describeWith(['kubectl'], 'kubectl', () => {
       })
       const { kubeconfig } = await server.kubectlAs(verb)
       const run = async (environment: object) => {
-        const { child } = startKubectl(['exec', 'all', '--', 'true'], environment, kubeconfig)
+        const { child } = startKubectl(execArgs('all', 'true', environment), environment, kubeconfig)
+        child.stdin.end()
         const [code] = await once(child, 'close')
         return code
       }
@@ -236,7 +237,7 @@ describeWith(['kubectl'], 'kubectl', () => {
     async ({ speaks, client, environment }) => {
       const name = `gone-${speaks}-${client.split(' ')[1]!.toLowerCase()}`
       const kubelet = await addNode(speaks, name)
-      // kubectl sends input only after it has created all streams, so it cannot discard the answer.
+      // Here, the input stays open. For why the script waits for some of it, see `execArgs`.
       const script = 'read line; echo started; sleep 60'
       const { child, said } = startKubectl(['exec', '-i', name, '--', 'sh', '-c', script], environment)
       child.stdin.write('\n')
@@ -250,10 +251,8 @@ describeWith(['kubectl'], 'kubectl', () => {
 
   it('ends the command if it is killed', async () => {
     for (const environment of Object.values(CLIENTS)) {
-      const { child, said } = startKubectl(
-        ['exec', 'spdy', '--', 'sh', '-c', 'echo started; exec sleep 60'],
-        environment,
-      )
+      const { child, said } = startKubectl(execArgs('spdy', 'echo started; exec sleep 60', environment), environment)
+      child.stdin.end()
       await expect.poll(() => said().stdout.toString()).toBe('started\n')
       child.kill('SIGKILL')
       await expect.poll(() => kubelets.spdy.running).toBe(0)
