@@ -63,7 +63,8 @@ const NODE_2_IS_OPEN = { 'kubectl apply': `test -z "$(kubectl get node node-2 -o
 /** The server's partner is not the pod itself. */
 const BOTH_ENDS = /:80 +ESTABLISHED.*::ffff:(\S+):8080 +::ffff:(?!\1:)\S+ +ESTABLISHED/s
 const ANSWER = /Socks & Co\./
-const VISITS_ARE_SPREAD = /^(?!(.*\n)\1{5})( +10 Socks .*\n){6}$/
+const CALLS_STAY = /^ +8 Socks .*\n$/
+const CALLS_ARE_SPREAD = /^( +\d Socks .*\n){2,8}$/
 
 /** By the step's id. */
 export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
@@ -210,12 +211,12 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
     leaves: ['shop'],
   },
   '6.4': {
-    experiment: { shows: { 'kubectl exec': VISITS_ARE_SPREAD } },
+    experiment: { shows: { 'kubectl exec': [CALLS_STAY, CALLS_ARE_SPREAD] } },
     mistake: {
       file: 'affinity.ts',
       edit: replacing(/--seconds \$\{service\.affinitySeconds\} --reap /, ''),
-      harm: { shows: { 'kubectl exec': /^( +10 Socks .*\n)\1{5}$/ } },
-      cure: { 'kubectl exec': VISITS_ARE_SPREAD },
+      harm: { shows: { 'kubectl exec': CALLS_STAY } },
+      cure: { 'kubectl exec': CALLS_ARE_SPREAD },
     },
     leaves: ['shop'],
   },
