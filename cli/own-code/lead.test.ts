@@ -115,7 +115,7 @@ describe('the terminal', () => {
 
   it('does not end a core while one of its steps fails', async () => {
     const outcome = finishCore(scheduler)
-    prepareVerdicts(root, scheduler)([{ step: coreSteps(scheduler)[1]!, status: 'wrong' }])
+    prepareVerdicts(root, scheduler)([{ step: coreSteps(scheduler)[1]!, status: 'wrong', tests: [] }])
     expect(await leadAfter(outcome)).toMatch(/Next: step 3\.2, .* does not pass yet.*npm run lab 3\.2$/)
   })
 
@@ -126,8 +126,16 @@ describe('the terminal', () => {
 
   it('names a mistake at the start, and not the function after it', () => {
     const { step } = write(scheduler, coreSteps(scheduler)[0]!, 1)
-    prepareVerdicts(root, scheduler)([{ step, status: 'wrong' }])
+    prepareVerdicts(root, scheduler)([{ step, status: 'wrong', tests: [] }])
     expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('To see why: npm run lab 3.3')])
+  })
+
+  it('does not say that a step fails if its tests have run out of time', () => {
+    const { step } = write(scheduler, coreSteps(scheduler)[0]!)
+    rmSync(join(root, '.lab'), { recursive: true })
+    const problem = { name: 'Error', message: 'Hook timed out in 5000ms' }
+    prepareVerdicts(root, scheduler)([{ step, status: 'broken', tests: [], problem }])
+    expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('written, but not tested yet')])
   })
 
   it('does not take a written step for finished if nobody has tested it, or if its tests have changed', () => {

@@ -342,6 +342,18 @@ export function ranOutOfTime({ status, tests, problem }: Pick<StepOutcome, 'stat
   return failures.length > 0 && failures.every((failure) => timeLimitOf(failure) !== undefined)
 }
 
+/**
+ * Whether the tests have ended without a word about the code: they have run out of time, or their process has crashed.
+ * Such a step has not passed, but nobody may say that it fails.
+ */
+export function couldNotBeTested(outcome: Pick<StepOutcome, 'status' | 'tests' | 'problem' | 'firstFailure'>): boolean {
+  const { status, tests, problem, firstFailure } = outcome
+  if (status !== 'wrong' && status !== 'broken' && !firstFailure) return false
+  const failed = firstFailure ? [firstFailure.shown] : mistakesOf(tests)
+  const failures = [...failed.map((test) => test?.failure), firstFailure?.problem ?? problem].filter(Boolean)
+  return failures.length > 0 && failures.every((failure) => timeLimitOf(failure) !== undefined || wasNotRun(failure))
+}
+
 /** The milliseconds after which a test was given up, if that is why it failed. */
 export function timeLimitOf(failure: { readonly message: string } | undefined): number | undefined {
   const limit = /^(?:Test|Hook) timed out in (\d+)ms/.exec(failure?.message ?? '')?.[1]

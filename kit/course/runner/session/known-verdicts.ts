@@ -9,20 +9,20 @@ import type { Lab, Step } from '../../catalog.ts'
 import { makeNote } from '../../passes/make-note.ts'
 import { readCode, readNotes } from '../../passes/note-file.ts'
 import { hashOfCode, isCurrent } from '../../passes/pass-note.ts'
-import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
+import { couldNotBeTested, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
 import { isSettled } from '../reports/lab-report.ts'
 import { hashTrees } from './result-cache.ts'
 
 /** By the id of a step. The hash is that of the code that was tested, its tests, and the lab's given code. */
 type Verdicts = Record<string, { readonly hash: string; readonly status: StepStatus } | undefined>
 
-type Judged = Pick<StepOutcome, 'step' | 'status' | 'leftOutBy'>
+type Judged = Pick<StepOutcome, 'step' | 'status' | 'tests' | 'problem' | 'leftOutBy'>
 
 /** Call it before the tests run, and its result afterwards, because the learner may save a file in between. */
 export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Judged[]) => void {
   const hashOf = hashesOf(root, lab)
   return (outcomes) => {
-    const judged = outcomes.filter(({ status, leftOutBy }) => status !== 'not begun' && !leftOutBy)
+    const judged = outcomes.filter((each) => each.status !== 'not begun' && !each.leftOutBy && !isWithoutVerdict(each))
     if (judged.length === 0) return
     const verdicts = readVerdicts(root, lab)
     for (const each of judged) verdicts[each.step.id] = { hash: hashOf(each.step), status: each.status }
@@ -32,6 +32,10 @@ export function prepareVerdicts(root: string, lab: Lab): (outcomes: readonly Jud
       // The tests also run in a folder that is not writable.
     }
   }
+}
+
+function isWithoutVerdict(outcome: Judged): boolean {
+  return outcome.status !== 'passed' && couldNotBeTested(outcome)
 }
 
 /** The returned function answers undefined for a step whose present code has not been tested. */

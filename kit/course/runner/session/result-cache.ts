@@ -10,7 +10,7 @@ import { listOwnFiles } from '#loading/own-files.ts'
 import type { Lab } from '../../catalog.ts'
 import { NOTE_FILE } from '../../passes/pass-note.ts'
 import { labNames } from '../../stubs/stub-tree.ts'
-import { isEndless, type StepOutcome, type TestOutcome, timeLimitOf } from '../outcomes/outcome.ts'
+import { couldNotBeTested, isEndless, type StepOutcome, type TestOutcome, timeLimitOf } from '../outcomes/outcome.ts'
 
 /** As StepOutcome, without the objects of the catalogue. */
 type Kept = Omit<StepOutcome, 'lab' | 'step'> & { readonly stepId: string }
@@ -44,6 +44,7 @@ export function createResultCache(root: string) {
     },
     write(lab: Lab, outcomes: readonly StepOutcome[]): void {
       if (outcomes.some((outcome) => outcome.tests.some(dependsOnMachine) || isEndless(outcome.problem))) return
+      if (outcomes.some(couldNotBeTested)) return
       // If the learner has saved a file since `read`, the outcomes may be about either version.
       const key = keyOf(lab)
       if (key !== (keysBeforeRun.get(lab) ?? key)) return
