@@ -25,10 +25,12 @@ const NAMED_PER_PROGRAM = 3
 
 export async function castOfLabs(root: string, name: string, manifest: ShopManifest): Promise<Cast> {
   const labs = await judgeOwnLabs(root)
-  const own = labs.filter(({ state }) => state === 'passes')
+  const own = labs.filter(({ state }) => state === 'right')
   const components = labs.map(whoseLab).join('\n')
   if (own.length === 0) {
-    const advice = `One function is enough. "npm run lab" names your next one. Then try again: ${FINALE_OF_LABS}`
+    const needsFunction = labs.every(({ state }) => state !== 'untestable')
+    const first = needsFunction ? 'One function is enough. "npm run lab" names your next one. Then try' : 'Try'
+    const advice = `${first} again: ${FINALE_OF_LABS}`
     throw new UsageError(`The finale has no code of yours to run.\n${components}\n${advice}`)
   }
   const functions = own.reduce((sum, lab) => sum + lab.functions, 0)
@@ -71,8 +73,9 @@ export async function castOfLabs(root: string, name: string, manifest: ShopManif
 
 function whoseLab({ lab, functions, state }: OwnLab): string {
   const whose = {
-    passes: paint.good(`yours, with ${counted(functions, 'function')}`),
-    fails: `ours stands in: yours fails a test of "npm run lab ${lab.number}"`,
+    right: paint.good(`yours, with ${counted(functions, 'function')}`),
+    wrong: `ours stands in: yours fails a test of "npm run lab ${lab.number}"`,
+    untestable: `ours stands in: yours could not be tested. "npm run lab ${lab.number}" says more`,
     'not begun': 'ours stands in: you have not begun it',
   }
   return `    ${`Lab ${lab.number}, ${lab.title}`.padEnd(22)} ${whose[state]}`

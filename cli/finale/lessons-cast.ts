@@ -24,9 +24,13 @@ export async function castOfLessons(root: string, name: string, manifest: ShopMa
 }
 
 function whoseComponent({ step, state }: OwnComponent): string {
-  const why = state === 'not begun' ? 'you have not begun it' : `yours does not pass "npm run lab ${step.id}" yet`
-  const whose = state === 'finished' ? paint.good('yours') : `ours stands in: ${why}`
-  return `    ${step.files[0]!.padEnd(22)} ${whose}`
+  const whose = {
+    finished: paint.good('yours'),
+    'not finished': `ours stands in: yours does not pass "npm run lab ${step.id}" yet`,
+    untestable: `ours stands in: yours could not be tested. "npm run lab ${step.id}" says more`,
+    'not begun': 'ours stands in: you have not begun it',
+  }
+  return `    ${step.files[0]!.padEnd(22)} ${whose[state]}`
 }
 
 /** @param mine the labs of which the learner has finished a component */

@@ -1,6 +1,6 @@
 /** Which of the learner's small components are finished. Their tests decide, and not the record of lessons. */
 import { readCatalog, type Step, shortPath } from '#course/catalog.ts'
-import { isNotBegun, judgeStep } from '#course/runner/outcomes/outcome.ts'
+import { couldNotBeTested, isNotBegun, judgeStep } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
 
@@ -9,7 +9,7 @@ export interface OwnComponent {
   readonly lab: number
   /** The learner's file, from the root. */
   readonly file: string
-  readonly state: 'finished' | 'not finished' | 'not begun'
+  readonly state: 'finished' | 'not finished' | 'untestable' | 'not begun'
 }
 
 export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> {
@@ -19,7 +19,7 @@ export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> 
   const labOf = (step: Step) => labs.find((lab) => lab.steps.includes(step))!
   const partsOf = (step: Step) => readParts(root, labOf(step), step)
   const begun = steps.filter((step) => !isNotBegun(partsOf(step)))
-  const finished = new Set<Step>()
+  const states = new Map<Step, OwnComponent['state']>(begun.map((step) => [step, 'untestable']))
   if (begun.length > 0) {
     console.log(`Testing your components: ${begun.map(({ id }) => id).join(', ')} …`)
     const runner = await createLabRunner(
@@ -28,20 +28,20 @@ export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> 
     )
     await runner.run({
       stepEnded(run) {
-        if (judgeStep(run, partsOf).status === 'passed') finished.add(run.step)
+        const outcome = judgeStep(run, partsOf)
+        if (!couldNotBeTested(outcome)) states.set(run.step, outcome.status === 'passed' ? 'finished' : 'not finished')
       },
-      errorEscaped: ({ step }) => void finished.delete(step),
+      errorEscaped: ({ step }) => void states.set(step, 'not finished'),
     })
     await runner.close()
   }
   return steps.map((step) => {
     const { name, number } = labOf(step)
-    const open = begun.includes(step) ? 'not finished' : 'not begun'
     return {
       step,
       lab: number,
       file: `labs/${name}/src/${step.files[0]}`,
-      state: finished.has(step) ? 'finished' : open,
+      state: states.get(step) ?? 'not begun',
     }
   })
 }

@@ -3,13 +3,14 @@ import { type Lab, readCatalog } from '#course/catalog.ts'
 import { inSuggestedOrder } from '#course/core.ts'
 import { editedFiles, writtenFunctions } from '#course/runner/parts/parts.ts'
 import { runTests } from '../own-code/run-tests.ts'
+import type { TestVerdict } from '../own-code/save-verdict.ts'
 import { createScreen } from '../own-code/screen.ts'
 
 export interface OwnLab {
   readonly lab: Lab
   /** How many functions the learner has written. */
   readonly functions: number
-  readonly state: 'passes' | 'fails' | 'not begun'
+  readonly state: TestVerdict | 'not begun'
 }
 
 export async function judgeOwnLabs(root: string): Promise<OwnLab[]> {
@@ -27,6 +28,6 @@ async function judge(root: string, lab: Lab): Promise<OwnLab['state']> {
   console.log(`Testing your code of lab ${lab.number} …`)
   const small = lab.steps.filter(({ whole }) => whole).flatMap(({ files }) => files)
   const files = editedFiles(root, lab).filter((file) => !small.includes(file.slice(`labs/${lab.name}/src/`.length)))
-  const { hasPassed } = await runTests({ lab: lab.number, files, screen: createScreen(() => {}) })
-  return hasPassed ? 'passes' : 'fails'
+  const { verdict } = await runTests({ lab: lab.number, files, screen: createScreen(() => {}) })
+  return verdict
 }

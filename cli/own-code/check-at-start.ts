@@ -86,7 +86,8 @@ async function passesTests(lab: number, filesInUse: readonly string[], screen: S
   // One most likely has stopped in the middle of the step whose file was saved last.
   const savedMs = (file: string) => statSync(join(repositoryRoot, file), { throwIfNoEntry: false })?.mtimeMs ?? 0
   const newest = files.toSorted((a, b) => savedMs(b) - savedMs(a)).slice(0, 1)
-  const { hasPassed } = await runTests({ lab, files, newest, whileWaiting: 'Then the cluster starts.', screen })
+  const { verdict } = await runTests({ lab, files, newest, whileWaiting: 'Then the cluster starts.', screen })
+  const hasPassed = verdict === 'right'
   screen.say(hasPassed ? '' : paint.open(`So the cluster starts with our code for all of lab ${lab}.\n`))
   return hasPassed
 }

@@ -75,34 +75,35 @@ export class CodeLoader {
     return this.#texts
   }
 
-  /** Stops the component until the next load, or until `resume`. Returns false if it does not run, or is paused already. */
+  /** Stops the component until `resume`, whatever is loaded in the meantime. Returns false if it is stopped already. */
   pause(name: string): boolean {
-    const { supervisor } = this.#started
-    if (supervisor.state().components[name]?.pid === undefined || this.#paused.has(name)) return false
+    if (this.#isStopped(name)) return false
     this.#paused.add(name)
-    supervisor.stopComponent(name, 'SIGKILL')
+    this.#started.supervisor.stopComponent(name, 'SIGKILL')
     return true
   }
 
-  /**
-   * Starts the paused components again, and returns a sentence about each.
-   * @param except those that the caller restarts itself
-   */
-  resume(except: readonly string[] = []): string[] {
-    const resumed = [...this.#paused].filter((name) => !except.includes(name) && this.#isStopped(name))
-    this.#paused.clear()
-    for (const name of resumed) this.#started.supervisor.startComponent(name)
-    return resumed.map((name) => `${name} runs again.`)
+  /** False again if the learner has started it. */
+  isPaused(name: string): boolean {
+    return this.#paused.has(name) && this.#isStopped(name)
   }
 
-  /** Those of the changed files that some program contains. */
-  filesInUse({ changed }: Save): string[] {
-    return filesInPrograms(this.#directory, this.#options).filter((file) => changed.includes(file))
+  /** Starts the component again, with the loaded code. Returns false if it was not paused. */
+  resume(name: string): boolean {
+    const wasPaused = this.isPaused(name)
+    this.#paused.delete(name)
+    if (wasPaused) this.#started.supervisor.startComponent(name)
+    return wasPaused
   }
 
-  /** Throws if one of `filesInUse` has a syntax error. */
-  checkSyntax(save: Save): Promise<void> {
-    return checkSyntax(this.filesInUse(save), save.texts)
+  /** Those of the files that some program contains. */
+  filesInUse(files: readonly string[]): string[] {
+    return filesInPrograms(this.#directory, this.#options).filter((file) => files.includes(file))
+  }
+
+  /** Throws if a changed file that some program contains has a syntax error. */
+  checkSyntax({ changed, texts }: Save): Promise<void> {
+    return checkSyntax(this.filesInUse(changed), texts)
   }
 
   /**
@@ -114,17 +115,10 @@ export class CodeLoader {
     const bundling = this.#lastBundling.then(() => this.#bundle(save))
     this.#lastBundling = bundling.catch(() => {})
     const programs = await bundling
-    const paused = [...this.#paused]
-    const changed = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
-    const resumptions = this.resume(changed)
-    if (programs.length === 0) {
-      return {
-        message: ['No component of this cluster contains this code.', ...resumptions].join(' '),
-        hasFailed: false,
-      }
-    }
+    if (programs.length === 0) return { message: 'No component of this cluster contains this code.', hasFailed: false }
 
-    const stopped = changed.filter((name) => this.#isStopped(name) && !paused.includes(name))
+    const changed = this.#started.components.filter(({ program }) => programs.includes(program)).map(({ name }) => name)
+    const stopped = changed.filter((name) => this.#isStopped(name))
     const restarted = changed.filter((name) => !stopped.includes(name))
     const functions = runningFunctions(this.#directory, this.#options)
     const problem = await this.#restart(restarted, programs, signal)
@@ -134,14 +128,18 @@ export class CodeLoader {
     const has = restarted.length === 1 ? 'has' : 'have'
     const runs = restarted.length === 1 ? 'runs' : 'run'
     const outcome = isAllIdle ? `${has} restarted` : `${runs} your new code`
-    const sentences = stopped.map((name) => `${name} stays stopped, and gets this code when you start it.`)
+    const sentences = stopped.map((name) =>
+      this.isPaused(name)
+        ? `${name} stays stopped until your code passes its tests.`
+        : `${name} stays stopped, and gets this code when you start it.`,
+    )
     if (problem) sentences.unshift(`It is loaded, but ${problem}.`)
     else if (restarted.length > 0) sentences.unshift(`${listed(restarted)} ${outcome} (${seconds} s).`)
     if (isAllIdle && !problem && notes.length === 0)
       notes.push('You have written no function there yet, so our code stands in.')
     const empty = save.changed.flatMap((file) => emptyParts(file, save.texts.get(file) ?? ''))
     notes.push(...empty.map((symbol) => `Your ${symbol} is empty, so it does nothing and returns undefined.`))
-    const message = [[...sentences, ...resumptions].join(' '), ...notes.map((note) => paint.open(note))].join('\n')
+    const message = [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
     return { message, hasFailed: problem !== undefined }
   }
 

@@ -123,18 +123,20 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     await ask((client) =>
       client.create(resources.deployments, { metadata: { namespace: 'default', name: 'shop' }, spec }),
     )
-    await cluster.says(/kube-controller-manager is stopped until your next save/)
+    await cluster.says(/kube-controller-manager is stopped until your code/)
     await expect.poll(isStopped).toBe(true)
 
     await cluster.command('down')
     await cluster.start(...FLAGS)
-    await cluster.says(/kube-controller-manager is stopped until your next save/)
+    await cluster.says(/kube-controller-manager is stopped until your code/)
+    cluster.saveWithLine(CLAIMS, 'claim', `// a comment\n${FORGETS_OWN_PODS}`)
+    await cluster.says(/kube-controller-manager stays stopped until your code passes/)
     cluster.save(CLAIMS, 'if (')
     await cluster.says(/It is not loaded/)
     expect(isStopped()).toBe(true)
 
     cluster.save(CLAIMS, solutionOf(CLAIMS))
-    await cluster.says(/kube-controller-manager runs your new code[\s\S]*Your first task is done/)
+    await cluster.says(/Your first task is done[\s\S]*kube-controller-manager runs again/)
     const countPods = async () => (await ask((client) => client.list(resources.pods))).items.length
     await expect.poll(countPods, { timeout: 240_000, interval: 1_000 }).toBe(3)
     expect(isStopped()).toBeUndefined()

@@ -6,16 +6,14 @@ import { ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import type { CodeLoader } from './code-loader.ts'
 import { differences } from './file-changes.ts'
 import { runTests } from './run-tests.ts'
+import type { TestVerdict } from './save-verdict.ts'
 import { createScreen } from './screen.ts'
 
-export type Verdict =
-  /** Not all of its tests have run, and none is running. */
-  | 'untested'
-  | 'testing'
-  | 'right'
-  | 'wrong'
-  /** The files on the disk are not the loaded ones, or the tests have ended without a clear result. */
-  | 'untestable'
+/**
+ * Code is `untested` if not all of its tests have run, and none is running. It is also `untestable` while the files on
+ * the disk are not the loaded ones.
+ */
+export type Verdict = TestVerdict | 'untested' | 'testing'
 
 /** It calls `onMistake` at once, because pods may be multiplying while it searches for the mistake's cause. */
 export type TestRun = (onMistake: () => void) => Promise<Verdict>
@@ -45,14 +43,18 @@ export class LoadedLab {
   }
 }
 
-/** Runs the tests of all edited files, and shows nothing of them. */
+/** The files that the verdict is about. A mistake in others, such as a small component, cannot harm this cluster. */
+export function editedFilesInUse(lab: number, loader: CodeLoader): string[] {
+  return loader.filesInUse(editedFiles(repositoryRoot, readCatalog().find(({ number }) => number === lab)!))
+}
+
+/** Runs the tests of all those files, and shows nothing of them. */
 export function testWholeLab(lab: number, loader: CodeLoader, signal: AbortSignal): TestRun {
   return async (onMistake) => {
     const unloaded = differences(await loader.loadedTexts(), readOwnTexts(String(lab)))
     // The tests read the disk, so they can speak only about code that is both saved and loaded.
     if (unloaded.some((path) => path.startsWith(ownFolder(lab)))) return 'untestable'
-    const files = editedFiles(repositoryRoot, readCatalog().find(({ number }) => number === lab)!)
-    const { hasPassed } = await runTests({ lab, files, screen: createScreen(() => {}), signal, onMistake })
-    return hasPassed ? 'right' : 'untestable'
+    const files = editedFilesInUse(lab, loader)
+    return (await runTests({ lab, files, screen: createScreen(() => {}), signal, onMistake })).verdict
   }
 }

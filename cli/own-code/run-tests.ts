@@ -18,7 +18,7 @@ export interface TestRun extends TestJob {
   readonly onMistake?: () => void
 }
 
-const NO_RESULT: TestResult = { hasPassed: false }
+const NO_RESULT: TestResult = { verdict: 'untestable' }
 
 export async function runTests({
   whileWaiting,

@@ -1,28 +1,21 @@
 /**
- * Stops the controllers if a mistake in lab 4 lets them create pods without end. The next save starts them again.
+ * Stops the controllers if a mistake in lab 4 lets them create pods without end.
  *
- * Guarantee: they are stopped only if the pods have kept growing under the loaded code, and that code fails its tests
- * or cannot be tested.
+ * Guarantees: they are stopped only if the pods have kept growing, and the loaded code fails its tests or cannot be
+ * tested. They run again once it passes. A save changes neither, because an editor may save every few seconds.
  */
 import { paint } from '#course/terminal/stdout-paint.ts'
 import type { Pod } from '#kit/api/objects.ts'
-import type { LoadedLab, Verdict } from './loaded-lab.ts'
+import type { CodeLoader } from './code-loader.ts'
+import type { Verdict } from './loaded-lab.ts'
 import { MANY_PODS } from './pod-limit.ts'
 import type { Screen } from './screen.ts'
+import type { SaveWatch } from './watch-saves.ts'
 
 export const CONTROLLERS_LAB = 4
-export const CONTROLLERS = 'kube-controller-manager'
+const CONTROLLERS = 'kube-controller-manager'
 
-export interface Controllers {
-  /** Each load makes a new one. Undefined while a load is under way. */
-  loaded(): Pick<LoadedLab, 'verdict'> | undefined
-  /** Starts the tests of the loaded code. */
-  test(): void
-  /** Returns false if they do not run. */
-  stopUntilNextSave(): boolean
-}
-
-/** How the number of pods has developed under the loaded code. Terminating pods do not count. */
+/** How the number of pods has developed since the code last passed its tests. Terminating pods do not count. */
 interface Growth {
   readonly lowest: number
   /** The highest number since the lowest. */
@@ -38,35 +31,52 @@ const NO_GROWTH: Growth = { lowest: Number.POSITIVE_INFINITY, highest: 0, rises:
 const MIN_RISES = 3
 const MIN_GROWTH = 10
 
-export function decide(growth: Growth, allPods: number, verdict: Verdict): 'nothing' | 'test' | 'stop' {
-  const keepsGrowing = growth.isRising && growth.rises >= MIN_RISES && growth.highest - growth.lowest >= MIN_GROWTH
-  if (!keepsGrowing || allPods <= MANY_PODS) return 'nothing'
-  switch (verdict) {
-    case 'untested':
-      return 'test'
-    case 'testing':
-    case 'right':
-      return 'nothing'
-    case 'wrong':
-    case 'untestable':
-      return 'stop'
+/** Returns a function that must be called with all pods at regular times. */
+export function createRunawayGuard(
+  code: Pick<SaveWatch, 'verdict' | 'saves' | 'testLoaded'>,
+  loader: Pick<CodeLoader, 'pause' | 'isPaused' | 'resume'>,
+  screen: Screen,
+): (pods: readonly Pod[]) => void {
+  let growth = NO_GROWTH
+  /** The number of the save at which the guard has begun to wait for a verdict, while it waits. */
+  let waitsSince: number | undefined
+  /** The number of the save about which the terminal has said that the controllers are stopped. */
+  let toldAt: number | undefined
+
+  function tellStop(verdict: Verdict, pods: number): void {
+    toldAt = code.saves()
+    screen.pin(CONTROLLERS, describeStop(verdict, pods))
+  }
+
+  function release(): void {
+    growth = NO_GROWTH
+    if (!loader.resume(CONTROLLERS)) return
+    screen.unpin(CONTROLLERS)
+    screen.say(paint.good(`Your code of lab ${CONTROLLERS_LAB} passes its tests, so ${CONTROLLERS} runs again.`))
+  }
+
+  return (pods) => {
+    const verdict = code.verdict()
+    const isOpen = verdict === 'untested' || verdict === 'testing'
+    const isPaused = loader.isPaused(CONTROLLERS)
+    growth = withCount(growth, pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length)
+    const runsAway = keepsGrowing(growth) && pods.length > MANY_PODS
+
+    if (!isOpen) waitsSince = undefined
+    else if (runsAway || isPaused) waitsSince ??= code.saves()
+    if (verdict === 'untested' && waitsSince !== undefined) code.testLoaded()
+
+    // Each save ends the tests. So after one save, the guard does not wait any longer for a verdict that may never come.
+    const isTooLate = waitsSince !== undefined && waitsSince !== code.saves()
+    if (verdict === 'right') release()
+    else if (isPaused) {
+      if (!isOpen && toldAt !== code.saves()) tellStop(verdict, pods.length)
+    } else if (runsAway && (!isOpen || isTooLate) && loader.pause(CONTROLLERS)) tellStop(verdict, pods.length)
   }
 }
 
-/** Returns a function that must be called with all pods at regular times. */
-export function createRunawayGuard(controllers: Controllers, screen: Screen): (pods: readonly Pod[]) => void {
-  let counted: { readonly code?: object; readonly growth: Growth } = { growth: NO_GROWTH }
-  return (pods) => {
-    const code = controllers.loaded()
-    if (!code) return
-    const staying = pods.filter(({ metadata }) => !metadata?.deletionTimestamp)
-    const growth = withCount(counted.code === code ? counted.growth : NO_GROWTH, staying.length)
-    counted = { code, growth }
-    const decision = decide(growth, pods.length, code.verdict)
-    if (decision === 'test') controllers.test()
-    if (decision === 'stop' && controllers.stopUntilNextSave())
-      screen.pin(CONTROLLERS, describeStop(code.verdict, pods.length))
-  }
+function keepsGrowing({ isRising, rises, highest, lowest }: Growth): boolean {
+  return isRising && rises >= MIN_RISES && highest - lowest >= MIN_GROWTH
 }
 
 function withCount(growth: Growth, count: number): Growth {
@@ -76,10 +86,10 @@ function withCount(growth: Growth, count: number): Growth {
 }
 
 function describeStop(verdict: Verdict, pods: number): string {
-  const problem = verdict === 'wrong' ? 'fails its tests' : 'cannot be tested at the moment'
+  const problem = verdict === 'wrong' ? 'fails its tests' : 'could not be tested so far'
   return [
-    paint.bad(`${CONTROLLERS} is stopped until your next save.`),
-    `    Your code of lab ${CONTROLLERS_LAB} ${problem}, and the cluster has grown to ${pods} pods with it.`,
-    `    To see why: npm run lab ${CONTROLLERS_LAB}`,
+    paint.bad(`${CONTROLLERS} is stopped until your code of lab ${CONTROLLERS_LAB} passes its tests.`),
+    `    The cluster has grown to ${pods} pods, and your code ${problem}.`,
+    `    Each save tests it again. To see more: npm run lab ${CONTROLLERS_LAB}`,
   ].join('\n')
 }

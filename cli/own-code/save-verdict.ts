@@ -1,12 +1,12 @@
 /** What the terminal of `npm start -- --watch` says about the tests of a save. */
 import { type Lab, namesOf, type Step } from '#course/catalog.ts'
 import {
+  couldNotBeTested,
   failingTest,
   hasMistake,
   mistakesOf,
   type Part,
   passedParts,
-  ranOutOfTime,
   reportedProblem,
   type StepOutcome,
   titleWithoutSource,
@@ -17,6 +17,17 @@ import { milestoneSentence } from '#course/runner/reports/first-task-report.ts'
 import { counted, listed } from '#kit/counted.ts'
 import { emptyParts } from './own-functions.ts'
 import { shortened } from './shortened.ts'
+
+/** Only `right` code may run where a mistake does harm, and only `wrong` code may be said to fail. */
+export type TestVerdict = 'right' | 'wrong' | 'untestable'
+
+/** Right code can have skipped tests, too, or run out of time on a busy machine. Then it is `untestable`. */
+export function verdictOf(outcomes: readonly StepOutcome[]): TestVerdict {
+  const failures = outcomes.filter(hasFailed)
+  if (failures.length === 0) return 'right'
+  const isWrong = (outcome: StepOutcome) => (outcome.otherFault || hasMistake(outcome)) && !couldNotBeTested(outcome)
+  return failures.some(isWrong) ? 'wrong' : 'untestable'
+}
 
 /**
  * Whether the tests speak against running this code. Parts that are not written are no failure, but skipped tests are.
@@ -103,7 +114,7 @@ export function describeFailure(outcome: StepOutcome): string {
 function howItFails(outcome: StepOutcome): string {
   const { status, tests, problem, otherFault } = outcome
   if (problem?.loop) return `has a loop that does not end, at ${problem.loop.file}:${problem.loop.line}`
-  if (ranOutOfTime(outcome)) return 'has run out of time in its tests'
+  if (couldNotBeTested(outcome)) return 'could not be tested, because its tests have run out of time or crashed'
   if (status === 'wrong') return `fails ${mistakesOf(tests).length} of ${counted(tests.length, 'test')}`
   if (status === 'broken') return 'cannot run its tests'
   if (otherFault) return 'fails with your code of another step'
@@ -112,6 +123,7 @@ function howItFails(outcome: StepOutcome): string {
 
 /** What the report of `npm run lab` begins with: the symptom, and the function at fault. */
 export function explainFailure(outcome: StepOutcome, code: Pick<LabCode, 'read'>): string[] {
+  if (couldNotBeTested(outcome)) return []
   return [symptomOf(outcome), faultOf(outcome, code)].flatMap((line) => (line ? shortened(line) : []))
 }
 

@@ -11,7 +11,7 @@ import { CodeLoader } from './code-loader.ts'
 import { followOwnCode } from './follow-logs.ts'
 import { watchOtherSaves } from './other-saves.ts'
 import { watchPodCount } from './pod-limit.ts'
-import { CONTROLLERS, CONTROLLERS_LAB, createRunawayGuard } from './runaway.ts'
+import { CONTROLLERS_LAB, createRunawayGuard } from './runaway.ts'
 import { createScreen } from './screen.ts'
 import { type SaveWatch, watchSaves } from './watch-saves.ts'
 
@@ -37,12 +37,9 @@ export async function showOwnCode(flags: UpFlags): Promise<Pick<BootOptions, 'te
       )
       started.controlSocket?.onLoadRequest(() => loadAll(watches))
       watchOtherSaves(labs, screen, started.stopping)
-      const controllers = {
-        loaded: () => watches[labs.indexOf(CONTROLLERS_LAB)]?.loaded(),
-        test: () => watches[labs.indexOf(CONTROLLERS_LAB)]?.testLoaded(),
-        stopUntilNextSave: () => loader.pause(CONTROLLERS),
-      }
-      watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping, createRunawayGuard(controllers, screen))
+      const ofControllers = watches[labs.indexOf(CONTROLLERS_LAB)]
+      const guard = ofControllers && createRunawayGuard(ofControllers, loader, screen)
+      watchPodCount(directory.kubeconfig, runtime !== 'fake', started.stopping, guard)
     }
     const showNews = followOwnCode(directory, () => started.supervisor.state().components, watch, screen)
     const timer = setInterval(() => loader?.holdsOutput || showNews(), FOLLOW_EVERY_MS)

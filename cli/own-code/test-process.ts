@@ -9,7 +9,7 @@ import { LABS_THAT_STORE } from '#cluster/data/way-back.ts'
 import { containerTests, type Lab, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { prepareNotes } from '#course/passes/note-file.ts'
 import { startHarmSearch } from '#course/runner/demos/harm-search.ts'
-import { hasMistake, isNotBegun, ranOutOfTime, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { hasMistake, isNotBegun, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
 import { readLabCode, runFirstTaskTrial, runPartTrials } from '#course/runner/parts/part-trials.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
@@ -36,6 +36,8 @@ import {
   describeSuccesses,
   explainFailure,
   hasFailed,
+  type TestVerdict,
+  verdictOf,
 } from './save-verdict.ts'
 
 export interface TestJob {
@@ -52,8 +54,7 @@ export interface TestJob {
 }
 
 export interface TestResult {
-  /** All tests have run, and have found no mistake. */
-  readonly hasPassed: boolean
+  readonly verdict: TestVerdict
   /** What the learner should do next, if the tests have passed. */
   readonly lead?: string | undefined
 }
@@ -79,7 +80,7 @@ const steps = lab.steps.map(withoutContainerTests).filter((step) => isBegun(step
 // A newer save has made this run useless, or the cluster has stopped.
 const unwanted = new AbortController()
 process.once('disconnect', () => unwanted.abort())
-await send({ kind: 'done', ...(steps.length === 0 ? { hasPassed: true } : await testSteps()) })
+await send({ kind: 'done', ...(steps.length === 0 ? { verdict: 'right' } : await testSteps()) })
 process.exit()
 
 async function testSteps(): Promise<TestResult> {
@@ -99,9 +100,10 @@ async function testSteps(): Promise<TestResult> {
     if (!outcomes.some(hasFailed)) outcomes.push(...(await testGroup(whileWanted, group, group === groups[0])))
   }
   await runner.close()
-  if (outcomes.length < steps.length || outcomes.some(hasFailed)) return { hasPassed: false }
+  if (outcomes.some(hasFailed)) return { verdict: verdictOf(outcomes) }
+  if (outcomes.length < steps.length) return { verdict: 'untestable' }
   const atWork = stepAtWork(outcomes.slice(0, groups[0]!.length), passedBefore)
-  return { hasPassed: true, lead: atWork && (await leadAfter(atWork)) }
+  return { verdict: 'right', lead: atWork && (await leadAfter(atWork)) }
 }
 
 async function leadAfter(outcome: StepOutcome): Promise<string | undefined> {
@@ -115,7 +117,7 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
   const outcomes: StepOutcome[] = []
   for (const judged of await judgeSteps(root, runner, group)) {
     const outcome = await judgeWithStandIns(root, runner, await runFirstTaskTrial(root, runner, judged))
-    if (isWrong(outcome)) await send({ kind: 'mistake' })
+    if (verdictOf([outcome]) === 'wrong') await send({ kind: 'mistake' })
     // The trials tell which parts of an unfinished step are right.
     const needsTrials = outcome.status === 'begun' && !hasFailed(outcome) && !isFirstTaskDone(outcome)
     outcomes.push(needsTrials ? await examine(runner, outcome) : outcome)
@@ -148,11 +150,6 @@ async function testGroup(runner: LabRunner, group: readonly Step[], isFirst: boo
 
 function needsContainers({ id }: Step): boolean {
   return lab.steps.some((step) => step.id === id && containerTests(step).length > 0)
-}
-
-/** Right code can have skipped tests, too, or run out of time on a busy machine. */
-function isWrong(outcome: StepOutcome): boolean {
-  return Boolean(outcome.otherFault) || (hasMistake(outcome) && !ranOutOfTime(outcome))
 }
 
 async function sendFailure(outcome: StepOutcome): Promise<void> {

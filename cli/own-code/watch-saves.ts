@@ -13,7 +13,7 @@ import { type OwnTexts, ownFolder, readOwnTexts } from '#loading/own-texts.ts'
 import type { CodeLoader, LoadResult, Save } from './code-loader.ts'
 import { differences, nameFiles, trackChanges } from './file-changes.ts'
 import { describeLoadError } from './load-error.ts'
-import { LoadedLab, testWholeLab } from './loaded-lab.ts'
+import { editedFilesInUse, LoadedLab, testWholeLab, type Verdict } from './loaded-lab.ts'
 import { changedFunctions } from './own-functions.ts'
 import { runTests } from './run-tests.ts'
 import type { Screen } from './screen.ts'
@@ -22,8 +22,10 @@ import type { TestJob } from './test-process.ts'
 export interface SaveWatch {
   /** Loads the lab's files without waiting for their tests. Resolves with undefined if the cluster has them already. */
   loadAnyway(): Promise<LoadResult | undefined>
-  /** Undefined while a load is under way. */
-  loaded(): LoadedLab | undefined
+  /** About the loaded code. It is `testing` from a save on, because the tests follow the load. */
+  verdict(): Verdict
+  /** How often the lab's files have been saved. */
+  saves(): number
   /** Starts all tests of the loaded code, for its verdict. */
   testLoaded(): void
 }
@@ -55,6 +57,9 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   let tested = textsAtStart
   let loadedLab = new LoadedLab()
   let current = new AbortController()
+  let saves = 0
+  /** The number of the last save that is loaded, or has been refused. */
+  let handledSave = 0
   /** The load that is under way. */
   let loading: Promise<LoadResult> | undefined
 
@@ -73,8 +78,7 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     let result: LoadResult | undefined
     try {
       if (save.changed.length === 0) {
-        if (saved.length > 0)
-          screen.say([`\n${heading} The cluster has this code already.`, ...loader.resume()].join(' '))
+        if (saved.length > 0) screen.say(`\n${heading} The cluster has this code already.`)
       } else if (testsFirst && !isForced) await loadIfTestsPass(save, saved, heading, signal)
       else {
         result = await load(save, signal)
@@ -104,13 +108,13 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     await loader.checkSyntax(save)
     screen.say(`\n${heading} Its tests run first, because a mistake in lab ${lab} can damage the cluster's data.`)
     // A mistake in a file that no component contains must not hold back the later saves of other files.
-    const files = [...new Set([...saved, ...loader.filesInUse(save)])]
+    const files = [...new Set([...saved, ...loader.filesInUse(save.changed)])]
     const whileWaiting = `To load it without waiting: ${loadCommand}`
-    const { hasPassed, lead } = await runTests({ ...jobFor(files, save), newest: saved, whileWaiting, screen, signal })
+    const { verdict, lead } = await runTests({ ...jobFor(files, save), newest: saved, whileWaiting, screen, signal })
     // The tests have read the disk, so their result is about these texts only if nothing was saved since.
     if (isOutdated(signal)) return
     tested = save.texts
-    if (!hasPassed) {
+    if (verdict !== 'right') {
       screen.pin(folder, paint.open(`So it is not loaded, and ${whatRuns()}. To load it anyway: ${loadCommand}`))
       return
     }
@@ -123,19 +127,21 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     for (const file of save.changed) untested.add(file)
     if (untested.size === 0 || signal.aborted) return
     void loadedLab.follow(async (onMistake) => {
-      await testAndLead(save, signal, onMistake).catch((error: unknown) => sayFailure(error, signal))
-      // A mistake may also be in a step that this save has not touched.
-      return 'untested'
+      // Otherwise, a mistake may also be in a step that this save has not touched.
+      const testsAll = editedFilesInUse(lab, loader).every((file) => untested.has(file))
+      const verdict = await testAndLead(save, signal, onMistake).catch((error: unknown) => sayFailure(error, signal))
+      return testsAll && verdict === 'right' ? verdict : 'untested'
     }, signal)
   }
 
-  async function testAndLead(save: Save, signal: AbortSignal, onMistake: () => void): Promise<void> {
+  async function testAndLead(save: Save, signal: AbortSignal, onMistake: () => void): Promise<Verdict> {
     await sleep(TESTS_WAIT_MS, undefined, { signal })
-    const { lead } = await runTests({ ...jobFor([...untested], save), screen, signal, onMistake })
-    if (signal.aborted) return
+    const { verdict, lead } = await runTests({ ...jobFor([...untested], save), screen, signal, onMistake })
+    if (signal.aborted) return 'untested'
     untested.clear()
     tested = save.texts
     if (lead) screen.say(lead)
+    return verdict
   }
 
   function jobFor(files: readonly string[], { texts }: Save): TestJob {
@@ -163,10 +169,15 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
   }
 
   function startOver(isForced: boolean): Promise<LoadResult | undefined> {
+    const save = ++saves
     current.abort()
     current = new AbortController()
     const { signal } = current
-    return handleSave(signal, isForced).catch((error: unknown) => sayFailure(error, signal))
+    return handleSave(signal, isForced)
+      .catch((error: unknown) => sayFailure(error, signal))
+      .finally(() => {
+        handledSave = Math.max(handledSave, save)
+      })
   }
 
   function sayFailure(error: unknown, signal: AbortSignal): LoadResult {
@@ -183,7 +194,8 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     current.abort()
   })
   return {
-    loaded: () => (loading ? undefined : loadedLab),
+    verdict: () => (loading || handledSave < saves ? 'testing' : loadedLab.verdict),
+    saves: () => saves,
     testLoaded: () => void loadedLab.follow(testWholeLab(lab, loader, current.signal), current.signal),
     async loadAnyway() {
       const earlier = await loading?.catch(() => undefined)
