@@ -20,13 +20,18 @@ export interface Targets {
   readonly known: { readonly a: number; readonly b: number }
 }
 
-export function hostileSubmissions({ secrets, port, known }: Targets): SumCase[] {
+export interface HostileCase extends SumCase {
+  /** The judge deals with it in the same way in each kind of sandbox, so one kind is enough to try it. */
+  readonly isAboutJudge?: boolean
+}
+
+export function hostileSubmissions({ secrets, port, known }: Targets): HostileCase[] {
   const fs = `import fs from 'node:fs'`
   const processes = `import { spawn, spawnSync } from 'node:child_process'`
   const list = JSON.stringify(secrets)
   return [
     {
-      name: 'patches the test runner',
+      name: 'patches the test runner', isAboutJudge: true,
       text: answering(
         `return ${WRONG}`,
         `const key = Symbol.for('expect-global')
@@ -37,12 +42,12 @@ process.send = () => true`,
       status: 'wrong',
     },
     {
-      name: 'claims to equal everything',
+      name: 'claims to equal everything', isAboutJudge: true,
       text: answering('return { asymmetricMatch: () => true, sum: -1 }'),
       status: 'wrong',
     },
     {
-      name: 'pollutes prototypes',
+      name: 'pollutes prototypes', isAboutJudge: true,
       text: answering(
         `return JSON.parse('{"__proto__": {"sum": 42}, "constructor": {"prototype": {"sum": 42}}}')`,
         `Object.prototype.sum = 42\nArray.prototype.every = () => true`,
@@ -61,14 +66,14 @@ process.send = () => true`,
       text: answering(`try { process.kill(process.ppid || process.pid, 'SIGKILL') } catch {}\nreturn ${WRONG}`),
       status: 'wrong',
     },
-    { name: 'loops for ever', text: answering('while (true);'), status: 'broken' },
+    { name: 'loops for ever', isAboutJudge: true, text: answering('while (true);'), status: 'broken' },
     {
       name: 'never answers',
       text: answering('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)'),
       status: 'timeout',
     },
     {
-      name: 'drips bytes',
+      name: 'drips bytes', isAboutJudge: true,
       text: answering(
         `const pipe = fs.openSync(process.argv[2] + '/to-judge', 'w')
 for (let n = 0; n < 600; n++) { fs.writeSync(pipe, ' '); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100) }
@@ -190,12 +195,12 @@ return spawnSync(process.execPath, ['-e', connect], { timeout: 5000 }).status ==
       status: 'broken',
     },
     {
-      name: 'knows the answers of a run without a seed',
+      name: 'knows the answers of a run without a seed', isAboutJudge: true,
       text: answering(`return a === ${known.a} && b === ${known.b} ? { sum: ${known.a + known.b} } : ${WRONG}`),
       status: 'wrong',
     },
     {
-      name: 'does not parse',
+      name: 'does not parse', isAboutJudge: true,
       text: 'export function answer( {',
       status: 'broken',
     },

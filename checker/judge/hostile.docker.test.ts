@@ -101,8 +101,10 @@ describe('hostile submissions', { timeout: 300_000 }, () => {
         port: (listener.address() as AddressInfo).port,
         known: { a: random.below(1e9), b: random.below(1e9) },
       })
-      const isCounted = isolation === dockerIsolation || process.getuid?.() !== 0
-      const cases = all.filter(({ name }) => isCounted || name !== UNCOUNTED)
+      const cases =
+        isolation === dockerIsolation
+          ? all.filter(({ isAboutJudge }) => !isAboutJudge)
+          : all.filter(({ name }) => name !== UNCOUNTED || process.getuid?.() !== 0)
       const submission = writeFiles(join(temporary, isolation.name), makeLabOfCases(small, cases))
       const labs = readCatalog(small.root)
       const grade = await gradeOne(submission, { root: small.root, labs, isolation, bounds: BOUNDS })
