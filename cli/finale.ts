@@ -36,8 +36,9 @@ import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { SHOP } from '../kit/examples/shop/releases.ts'
 import { addressOf, showInBrowser } from './cluster/open.ts'
+import { ALL_CALLS } from './finale/call-record.ts'
 import type { Cast } from './finale/cast.ts'
-import { EXPERIMENTS, type Finale } from './finale/experiments.ts'
+import { EXPERIMENTS, type Finale, FUNCTIONS_OF_NEW_POD } from './finale/experiments.ts'
 import { castOfLabs } from './finale/labs-cast.ts'
 import { castOfLessons } from './finale/lessons-cast.ts'
 import { howToPlay, whoseComponents } from './finale/messages.ts'
@@ -134,28 +135,41 @@ async function present(cluster: Cluster, cast: Cast): Promise<string | undefined
 }
 
 async function takeLetters(finale: Finale, cast: Cast): Promise<void> {
-  let endAct = followAct(finale, cast)
+  const untried = new Set(EXPERIMENTS.keys())
+  let endAct = followAct(finale, cast, FUNCTIONS_OF_NEW_POD)
   for await (const line of createInterface({ input: process.stdin })) {
-    const experiment = EXPERIMENTS.get(line.trim().toLowerCase())
+    const letter = line.trim().toLowerCase()
+    const experiment = EXPERIMENTS.get(letter)
     if (!experiment) {
-      console.log(`Type one of these letters, and press Enter: ${[...EXPERIMENTS.keys()].join(', ')}`)
+      const calls = letter === ALL_CALLS ? cast.listCalls?.() : undefined
+      console.log(calls ?? `Type one of these letters, and press Enter: ${[...EXPERIMENTS.keys()].join(', ')}`)
       continue
     }
     await endAct()
     cast.beforeAct?.()
     try {
       console.log(`Done, as with: ${await experiment.run(finale)}`)
-      endAct = followAct(finale, cast)
+      untried.delete(letter)
+      const closing = untried.size === 0 ? `You have tried all the letters. ${cast.howToEnd}` : undefined
+      endAct = followAct(finale, cast, experiment.functions, closing)
     } catch (error) {
       console.log(`That has not worked: ${describeError(error)}`)
     }
   }
 }
 
-/** Returns a function that ends the act early, so that the next letter need not wait. */
-function followAct(finale: Finale, cast: Cast): () => Promise<void> {
+/**
+ * Returns a function that ends the act early, so that the next letter need not wait.
+ *
+ * @param closing is said after the act
+ */
+function followAct(finale: Finale, cast: Cast, functions: readonly string[], closing?: string): () => Promise<void> {
   const nextAct = new AbortController()
-  const told = cast.afterAct?.(finale, nextAct.signal).catch((error: unknown) => console.log(describeError(error)))
+  const tell = async () => {
+    await cast.afterAct?.(finale, functions, nextAct.signal)
+    if (closing) console.log(closing)
+  }
+  const told = tell().catch((error: unknown) => console.log(describeError(error)))
   return async () => {
     nextAct.abort()
     await told

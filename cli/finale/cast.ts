@@ -12,9 +12,14 @@ export interface Cast {
   beforeAct?(): void
   /**
    * Tells what the learner's code has done, also after the shop has opened.
+   * @param functions those that do the act's work
    * @param nextAct aborts if the learner does not wait for that
    */
-  afterAct?(finale: Finale, nextAct: AbortSignal): Promise<void>
+  afterAct?(finale: Finale, functions: readonly string[], nextAct: AbortSignal): Promise<void>
+  /** Names all of the learner's functions that have run in the last act. */
+  listCalls?(): string
+  /** How the finale ends, and what the learner gets then. */
+  readonly howToEnd: string
   /** Is called when the cluster has stopped. */
   sayFarewell(): Promise<void>
 }

@@ -26,9 +26,24 @@ export interface Experiment {
   readonly effect: readonly string[]
   /** Where the big components differ from the small ones. */
   readonly effectInLabs?: readonly string[]
+  /** The functions of the labs that do its work, in the order of the story. Many others run in the background. */
+  readonly functions: readonly string[]
   /** Returns the command that does the same. */
   run(finale: Finale): Promise<string>
 }
+
+/** The way of a new pod, in the form of `Experiment.functions`. All first tasks of labs 3 to 6 are on it. */
+export const FUNCTIONS_OF_NEW_POD: readonly string[] = [
+  'reconcileReplicaSet',
+  'claim',
+  'schedulePod',
+  'fitsResources',
+  'pickNode',
+  'computePodActions',
+  'decideStart',
+  'balancingRules',
+  'changesBetween',
+]
 
 /** The relay is in the other node. */
 const VICTIM = 'node-2'
@@ -38,11 +53,13 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
     p: {
       title: 'Delete a pod',
       effect: ['The Service drops it at once, and a new pod answers a few seconds later.'],
+      functions: ['decideDeletion', ...FUNCTIONS_OF_NEW_POD],
       run: deletePod,
     },
     c: {
       title: 'Crash a container',
       effect: ['A few requests may fail. The kubelet starts the container again, in the same pod.'],
+      functions: ['lifecycleEvents', 'decideStart', 'Backoff.next', 'shouldRestart', 'computePodActions'],
       run: crashContainer,
     },
     e: {
@@ -51,6 +68,7 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
       effectInLabs: [
         'The members elect a leader within seconds. The page notices nothing, because its requests do not need etcd.',
       ],
+      functions: ['becomeCandidate', 'decideVote', 'tallyVotes'],
       run: killLeader,
     },
     n: {
@@ -64,6 +82,7 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
         'After about 50 seconds without a heartbeat, it is NotReady, and the Service drops its pods.',
         `They are replaced ${TOLERATION_SECONDS} seconds later, because the finale shortens the usual five minutes.`,
       ],
+      functions: ['wantedTaints', 'evictionTimeMs', ...FUNCTIONS_OF_NEW_POD],
       run: switchNode,
     },
     r: {
@@ -72,6 +91,7 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
         'The Deployment replaces one pod after the other. Watch the versions, and the count of failures.',
         `While ${VICTIM} is off, the other node may be full. Then the new pods stay Pending until you type n again.`,
       ],
+      functions: ['newReplicaSetSize', 'oldReplicaSetSizes', ...FUNCTIONS_OF_NEW_POD, 'decideDeletion'],
       run: rollOut,
     },
   }),

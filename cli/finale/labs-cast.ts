@@ -2,6 +2,8 @@
 import type { StartedComponents } from '#cluster/boot/boot-options.ts'
 import { type ClusterDirectory, clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { FINALE_OF_LABS } from '#course/core.ts'
+import { recordFinale } from '#course/runner/session/finale-record.ts'
+import { chooseNext, labsWithOpenCore, readProgress } from '#course/runner/session/next-step.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import type { Pod } from '#kit/api/objects.ts'
@@ -14,14 +16,13 @@ import { journey } from '../cluster/pods.ts'
 import { createLogReader } from '../own-code/log-reader.ts'
 import { showOwnCode } from '../own-code/show-own-code.ts'
 import { readUpFlags } from '../up/cluster-options.ts'
-import { CallRecord } from './call-record.ts'
+import { type Call, CallRecord, describeAct, describeCalls } from './call-record.ts'
 import type { Cast } from './cast.ts'
 import { judgeOwnLabs, type OwnLab } from './own-labs.ts'
 import { type ShopManifest, withShortTolerations } from './shop-manifest.ts'
 import { waitUntilSettled } from './wait-for-shop.ts'
 
 const READ_EVERY_MS = 250
-const NAMED_PER_PROGRAM = 3
 
 export async function castOfLabs(root: string, name: string, manifest: ShopManifest): Promise<Cast> {
   const labs = await judgeOwnLabs(root)
@@ -38,6 +39,7 @@ export async function castOfLabs(root: string, name: string, manifest: ShopManif
   const flags = readUpFlags(['--name', name, '--mine', mine, '--trace'])
   const showErrors = (await showOwnCode(flags)).onStarted
   const record = new CallRecord()
+  let callsOfLastAct: readonly Call[] | undefined
   /** The pod whose journey the learner keeps. */
   let firstPod: string | undefined
   return {
@@ -53,20 +55,27 @@ export async function castOfLabs(root: string, name: string, manifest: ShopManif
     },
     manifest: withShortTolerations(manifest),
     beforeAct: () => record.beginAct(),
-    async afterAct(finale, nextAct) {
+    async afterAct(finale, central, nextAct) {
       firstPod ??= (await finale.client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items[0]?.metadata
         .name
       console.log(paint.quiet('When the cluster has settled, you will see what your code has done …'))
       await waitUntilSettled(finale, nextAct)
-      console.log(describeCalls(record.calledInAct()))
+      callsOfLastAct = record.calledInAct()
+      console.log(describeAct(callsOfLastAct, central))
     },
+    listCalls: () => describeCalls(callsOfLastAct ?? record.calledInAct()),
+    howToEnd: "To end the finale, press Ctrl-C. It then counts your functions, and leaves a page with a pod's journey.",
     async sayFarewell() {
       console.log(`\n${paint.good(`${record.count} of your ${counted(functions, 'function')} ran in this cluster.`)}`)
       if (firstPod) await leaveJourney(name, firstPod)
       console.log(
         `\nThe book's last chapter shows how the components work together: ${paint.link('npm run guide epilogue')}`,
       )
-      console.log(`Each lab has optional steps, which go deeper: ${paint.link('npm run lab')}`)
+      const progress = labs.flatMap(({ lab }) => readProgress(root, lab))
+      const hasAllCores = labsWithOpenCore(progress).length === 0
+      if (hasAllCores && firstPod) recordFinale(root)
+      const left = hasAllCores ? 'Optional steps are left, which go deeper' : 'To go on with the cores of the labs'
+      if (chooseNext(progress)) console.log(`${left}: ${paint.link('npm run lab')}`)
     },
   }
 }
@@ -88,20 +97,10 @@ function followCalls(directory: ClusterDirectory, started: StartedComponents, re
   })
   const timer = setInterval(() => {
     for (const { program, read } of readers) {
-      for (const { kind, text } of read()) if (kind === 'called') record.add({ program, name: text }, performance.now())
+      for (const { kind, text } of read()) if (kind === 'called') record.add({ program, name: text })
     }
   }, READ_EVERY_MS)
   started.stopping.addEventListener('abort', () => clearInterval(timer))
-}
-
-function describeCalls(byProgram: ReadonlyMap<string, readonly string[]>): string {
-  if (byProgram.size === 0) return '\nThis needed none of your functions.\n'
-  const lines = [...byProgram].map(([program, symbols]) => {
-    const more = symbols.length - NAMED_PER_PROGRAM
-    const names = symbols.slice(0, NAMED_PER_PROGRAM).map((symbol) => paint.strong(symbol))
-    return `    ${program.padEnd(24)}${names.join(', ')}${more > 0 ? paint.quiet(` and ${more} more`) : ''}`
-  })
-  return ['', 'Your functions that have just run:', ...lines, ''].join('\n')
 }
 
 async function leaveJourney(name: string, pod: string): Promise<void> {

@@ -15,6 +15,7 @@ import { createKitWithSolution, OTHER_SOLUTIONS } from '#authoring/other-solutio
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { writtenFunctions } from '#course/runner/parts/parts.ts'
+import { hasPlayedFinale } from '#course/runner/session/finale-record.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { eventually } from '#testing/eventually.ts'
@@ -22,7 +23,7 @@ import { describeWith } from '#testing/tools.ts'
 
 const NAME = `finale-${process.pid}`
 const WITHIN_MS = 1_200_000
-const END_OF_ACT = /Your functions that have just run:\n((?: {4}.*\n)+)\n|This needed none of your functions/
+const END_OF_ACT = /Your functions that have just run:\n((?: {4}.*\n)+)\n|This needed none of your|Our functions have done/
 
 /** @param keptFile if given, all other files are stubs */
 function createKit(keptFile?: string): string {
@@ -52,7 +53,7 @@ async function play(root: string, letters: string): Promise<{ output: string; na
     await eventually(async () => expect(endOfAct() || finale.exitCode, output).toBeTruthy(), WITHIN_MS)
     expect(finale.exitCode, output).toBeNull()
     const lines = (endOfAct()![1] ?? '').split('\n').filter(Boolean)
-    named[act] = lines.flatMap((line) => line.replace(/^ +\S+ +| and \d+ more$/g, '').split(', '))
+    named[act] = lines.flatMap((line) => line.replace(/^ {4}\S* +/, '').split(', '))
   }
   finale.kill('SIGINT')
   await once(finale, 'close')
@@ -74,10 +75,12 @@ describeWith(['docker'], 'the finale of the labs', () => {
     expect(ran).toEqual(expect.arrayContaining(Object.values(named).flat()))
     expect(named.p).toContain('decideDeletion')
     expect(named.c).toContain('Backoff.next')
+    expect(named.e).toEqual(['becomeCandidate', 'decideVote', 'tallyVotes'])
     expect(named.n).toContain('evictionTimeMs')
     expect(output.match(/yours, with \d+ functions/g)).toHaveLength(6)
     expect(output).toContain(`${ran.length} of your ${written.length} functions ran`)
-    expect(output).toMatch(/npm run guide epilogue.*optional steps/s)
+    expect(output).toMatch(/tried all the letters.*Ctrl-C.*npm run guide epilogue.*Optional steps are left/s)
+    expect(hasPlayedFinale(root)).toBe(true)
     const page = readdirSync(root).find((file) => file.startsWith('journey-'))!
     expect(readFileSync(join(root, page), 'utf8')).toContain('>your code</strong>')
   })

@@ -19,6 +19,7 @@ export async function castOfLessons(root: string, name: string, manifest: ShopMa
     introduction: components.map(whoseComponent).join('\n'),
     flags: { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) },
     manifest,
+    howToEnd: 'Ctrl-C stops everything.',
     sayFarewell: async () => console.log(inviteOwnApp(mine)),
   }
 }

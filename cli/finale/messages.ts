@@ -21,7 +21,7 @@ export function whoseComponents({ introduction, manifest: { file } }: Cast): str
   ].join('\n')
 }
 
-export function howToPlay(url: string, { kubeconfig }: ClusterDirectory, { flags, manifest }: Cast): string {
+export function howToPlay(url: string, { kubeconfig }: ClusterDirectory, { flags, manifest, howToEnd }: Cast): string {
   const experiments = [...EXPERIMENTS].flatMap(([key, { title, effect, effectInLabs = effect }]) => [
     `    ${paint.strong(key)}  ${title}`,
     ...(flags.small ? effect : effectInLabs).map((line) => paint.quiet(`       ${line}`)),
@@ -39,6 +39,6 @@ export function howToPlay(url: string, { kubeconfig }: ClusterDirectory, { flags
     `    kubectl logs deployment/${SHOP.name}`,
     `    kubectl apply -f ${manifest.file}`,
     '',
-    'Ctrl-C stops everything.',
+    howToEnd,
   ].join('\n')
 }

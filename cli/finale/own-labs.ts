@@ -1,9 +1,12 @@
 /** Which of the learner's labs the finale can run: those that are begun, and fail no test. */
 import { type Lab, readCatalog } from '#course/catalog.ts'
 import { inSuggestedOrder } from '#course/core.ts'
+import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { editedFiles, writtenFunctions } from '#course/runner/parts/parts.ts'
+import { createResultCache } from '#course/runner/session/result-cache.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { runTests } from '../own-code/run-tests.ts'
-import type { TestVerdict } from '../own-code/save-verdict.ts'
+import { hasFailed, type TestVerdict } from '../own-code/save-verdict.ts'
 import { createScreen } from '../own-code/screen.ts'
 
 export interface OwnLab {
@@ -15,19 +18,36 @@ export interface OwnLab {
 
 export async function judgeOwnLabs(root: string): Promise<OwnLab[]> {
   const judged: OwnLab[] = []
+  const cache = createResultCache(root)
   for (const lab of inSuggestedOrder(readCatalog(root))) {
     const functions = writtenFunctions(root, lab).length
-    const state = functions === 0 ? 'not begun' : await judge(root, lab)
+    const state = functions === 0 ? 'not begun' : await judge(root, lab, cache.read(lab))
     judged.push({ lab, functions, state })
   }
   return judged
 }
 
-/** As a save under `--watch` does: unwritten parts are no failure. The small components do not run in this cluster. */
-async function judge(root: string, lab: Lab): Promise<OwnLab['state']> {
-  console.log(`Testing your code of lab ${lab.number} …`)
+/**
+ * As a save under `--watch` does: unwritten parts are no failure. The small components do not run in this cluster.
+ *
+ * @param known what `npm run lab` has found with exactly this code
+ */
+async function judge(root: string, lab: Lab, known: readonly StepOutcome[] | undefined): Promise<TestVerdict> {
   const small = lab.steps.filter(({ whole }) => whole).flatMap(({ files }) => files)
-  const files = editedFiles(root, lab).filter((file) => !small.includes(file.slice(`labs/${lab.name}/src/`.length)))
-  const { verdict } = await runTests({ lab: lab.number, files, screen: createScreen(() => {}) })
-  return verdict
+  const files = editedFiles(root, lab).filter((file) => {
+    const path = file.slice(`labs/${lab.name}/src/`.length)
+    return !small.includes(path) && !(known && hasPassed(path, known))
+  })
+  if (files.length === 0) return 'right'
+  console.log(`Testing your code of lab ${lab.number} …`)
+  const screen = createScreen((message) => console.log(paint.quiet(message.replace(/^/gm, '    '))))
+  return (await runTests({ lab: lab.number, files, screen })).verdict
+}
+
+/** Whether all begun steps of this file have passed. A helper file has none, and is tested with the steps that use it. */
+function hasPassed(path: string, outcomes: readonly StepOutcome[]): boolean {
+  const ofFile = outcomes.filter(({ step }) => step.files.includes(path))
+  const begun = ofFile.filter(({ status }) => status !== 'not begun')
+  const isTested = begun.length > 0 || ofFile.length === 0
+  return isTested && begun.every((outcome) => outcome.status === 'passed' && !hasFailed(outcome))
 }

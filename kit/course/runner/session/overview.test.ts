@@ -3,10 +3,12 @@ import { WAYS_IN } from '#loading/ways-in.mjs'
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
+import { hasPlayedFinale } from './finale-record.ts'
 import { chooseNext, progressOf } from './next-step.ts'
 import { printOverview } from './overview.ts'
 import { isSmallClusterRunning } from './running-cluster.ts'
 
+vi.mock('./finale-record.ts', () => ({ hasPlayedFinale: vi.fn(() => false) }))
 vi.mock('./running-cluster.ts', () => ({ isSmallClusterRunning: vi.fn(async () => false) }))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
@@ -96,6 +98,14 @@ describe('the overview', () => {
     const text = await overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
     expect(text).toMatch(/^\s*You have finished all six cores\. That is 22 of 22 core steps\./)
     expect(text).toMatch(/Next +npm run finale -- --labs .*\n +Or +npm run lab 3\.4 .*\(optional\)/)
+  })
+
+  it('leads on after the finale', async () => {
+    vi.mocked(hasPlayedFinale).mockReturnValueOnce(true).mockReturnValueOnce(true)
+    const cores = await overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
+    expect(cores).toMatch(/Next +npm run lab 3\.4 .*Again +npm run finale -- --labs/s)
+    const all = await overviewWith(...readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id)))
+    expect(all).toMatch(/Next +npm run guide epilogue/)
   })
 
   it('offers the small cluster at the end only if it does not run', async () => {

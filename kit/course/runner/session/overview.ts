@@ -28,6 +28,7 @@ import { earned, isSettled, labHeading, outcomeLine, points, STAR, summary } fro
 import { FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
+import { hasPlayedFinale } from './finale-record.ts'
 import { judgeSteps } from './judge-steps.ts'
 import { prepareVerdicts } from './known-verdicts.ts'
 import { chooseNext, firstOpen, labsWithOpenCore, progressOf } from './next-step.ts'
@@ -127,7 +128,7 @@ export async function printOverview(
       ...(others.length > 0 ? [''] : []),
       ...(isNewcomer ? newcomerLines(paint) : []),
       ...(isOnlyOnShortPath ? await nextOnShortPath(root, whole, places, paint) : []),
-      ...(isNewcomer || isOnlyOnShortPath ? [] : nextInLabs(course, paint)),
+      ...(isNewcomer || isOnlyOnShortPath ? [] : nextInLabs(root, course, paint)),
       commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
     ],
     paint,
@@ -239,7 +240,7 @@ function describeCores(labs: readonly Lab[], outcomes: readonly StepOutcome[], p
   return finished.length === core.length ? `${paint.good(allCoresDone(labs))} That is ${count}.` : paint.strong(count)
 }
 
-function nextInLabs(outcomes: readonly StepOutcome[], paint: Paint): string[] {
+function nextInLabs(root: string, outcomes: readonly StepOutcome[], paint: Paint): string[] {
   const progress = outcomes.map(progressOf)
   const next = chooseNext(progress)
   const [openLab] = labsWithOpenCore(progress)
@@ -250,6 +251,12 @@ function nextInLabs(outcomes: readonly StepOutcome[], paint: Paint): string[] {
     return [...stepLines(next.step, titleInOffer(next.lab, next.step), paint), other]
   }
   if (next && openLab) return stepLines(next.step, next.step.title, paint)
+  if (hasPlayedFinale(root)) {
+    const left = next
+      ? stepLines(next.step, titleInOffer(next.lab, next.step), paint)
+      : [commandLine('Next', 'npm run guide epilogue', "the book's last chapter", paint)]
+    return [...left, commandLine('Again', FINALE_OF_LABS, FINALE_TEXT, paint)]
+  }
   const optional = next
     ? [commandLine('Or', `npm run lab ${next.step.id}`, titleInOffer(next.lab, next.step), paint)]
     : []
