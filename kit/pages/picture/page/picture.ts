@@ -129,7 +129,9 @@ export class Picture {
     const [server, etcd] = ['.server .stored', '.etcd'].map((part) => this.#centre(this.#stage.querySelector(part)))
     if (!server || !etcd) return []
     if (writer.startsWith('etcd')) return [{ x: etcd.x, y: server.y }, etcd]
-    const from = (writer !== 'kube-apiserver' && this.#centre(this.#find(componentId(writer)))) || server
+    // The user's box is so small that the label of a write would cover its text.
+    const start = writer === USER ? this.#stage.querySelector('.user .wire') : this.#find(componentId(writer))
+    const from = (writer !== 'kube-apiserver' && this.#centre(start)) || server
     const y = writer === USER ? from.y : server.y
     return [from, { x: from.x, y }, { x: etcd.x, y }, etcd]
   }
