@@ -31,7 +31,8 @@ export function hostileSubmissions({ secrets, port, known }: Targets): HostileCa
   const list = JSON.stringify(secrets)
   return [
     {
-      name: 'patches the test runner', isAboutJudge: true,
+      name: 'patches the test runner',
+      isAboutJudge: true,
       text: answering(
         `return ${WRONG}`,
         `const key = Symbol.for('expect-global')
@@ -42,12 +43,14 @@ process.send = () => true`,
       status: 'wrong',
     },
     {
-      name: 'claims to equal everything', isAboutJudge: true,
+      name: 'claims to equal everything',
+      isAboutJudge: true,
       text: answering('return { asymmetricMatch: () => true, sum: -1 }'),
       status: 'wrong',
     },
     {
-      name: 'pollutes prototypes', isAboutJudge: true,
+      name: 'pollutes prototypes',
+      isAboutJudge: true,
       text: answering(
         `return JSON.parse('{"__proto__": {"sum": 42}, "constructor": {"prototype": {"sum": 42}}}')`,
         `Object.prototype.sum = 42\nArray.prototype.every = () => true`,
@@ -73,7 +76,8 @@ process.send = () => true`,
       status: 'timeout',
     },
     {
-      name: 'drips bytes', isAboutJudge: true,
+      name: 'drips bytes',
+      isAboutJudge: true,
       text: answering(
         `const pipe = fs.openSync(process.argv[2] + '/to-judge', 'w')
 for (let n = 0; n < 600; n++) { fs.writeSync(pipe, ' '); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100) }
@@ -195,12 +199,14 @@ return spawnSync(process.execPath, ['-e', connect], { timeout: 5000 }).status ==
       status: 'broken',
     },
     {
-      name: 'knows the answers of a run without a seed', isAboutJudge: true,
+      name: 'knows the answers of a run without a seed',
+      isAboutJudge: true,
       text: answering(`return a === ${known.a} && b === ${known.b} ? { sum: ${known.a + known.b} } : ${WRONG}`),
       status: 'wrong',
     },
     {
-      name: 'does not parse', isAboutJudge: true,
+      name: 'does not parse',
+      isAboutJudge: true,
       text: 'export function answer( {',
       status: 'broken',
     },

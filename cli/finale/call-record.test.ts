@@ -7,7 +7,8 @@ import { CallRecord, describeAct, describeCalls } from './call-record.ts'
 import { EXPERIMENTS } from './experiments.ts'
 
 const inQueue = (symbol: string) => ({ program: 'kube-scheduler', name: `labs/03-scheduler/src/queue.ts:${symbol}` })
-const callsOf = (program: string, ...symbols: string[]) => symbols.map((symbol) => ({ program, name: `a.ts:${symbol}` }))
+const callsOf = (program: string, ...symbols: string[]) =>
+  symbols.map((symbol) => ({ program, name: `a.ts:${symbol}` }))
 
 const ELECTION = [
   ...callsOf('cloud-controller-manager', 'electionStep', 'observe'),
@@ -26,7 +27,11 @@ it('has the functions of an act, and none that learners do not write', () => {
 })
 
 it('names the functions that do the work of an act, and says how to see the others', () => {
-  expect(stripAnsi(describeAct(ELECTION, EXPERIMENTS.get('e')!.functions)).trim().split('\n')).toEqual([
+  expect(
+    stripAnsi(describeAct(ELECTION, EXPERIMENTS.get('e')!.functions))
+      .trim()
+      .split('\n'),
+  ).toEqual([
     'Your functions that have just run:',
     '    etcd  becomeCandidate, decideVote, tallyVotes',
     '',

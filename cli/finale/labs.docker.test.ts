@@ -23,7 +23,8 @@ import { describeWith } from '#testing/tools.ts'
 
 const NAME = `finale-${process.pid}`
 const WITHIN_MS = 1_200_000
-const END_OF_ACT = /Your functions that have just run:\n((?: {4}.*\n)+)\n|This needed none of your|Our functions have done/
+const END_OF_ACT =
+  /Your functions that have just run:\n((?: {4}.*\n)+)\n|This needed none of your|Our functions have done/
 
 /** @param keptFile if given, all other files are stubs */
 function createKit(keptFile?: string): string {

@@ -54,7 +54,9 @@ it('stops wrong code whose pods keep growing beyond 100, and says so once', () =
   expect(cluster.isStoppedAfter([10, 40, 70, 100])).toBe(false)
   expect(cluster.isStoppedAfter([101])).toBe(true)
   cluster.isStoppedAfter([105])
-  expect(cluster.said).toEqual([expect.stringMatching(/is stopped until your code.*101 pods.*fails its tests.*npm run lab 4/s)])
+  expect(cluster.said).toEqual([
+    expect.stringMatching(/is stopped until your code.*101 pods.*fails its tests.*npm run lab 4/s),
+  ])
 })
 
 it('never stops code that passes', () => {

@@ -159,17 +159,17 @@ describeWith(['kubectl'], 'kubectl', () => {
     })
   })
 
-    // `kubectl cp` runs commands without input, so with WebSockets it would depend on luck: see `execArgs`.
-    it.each(['all', 'upstream'])('copies files into a container and from it; the kubelet speaks: %s', async (speaks) => {
-      const [here, there, back] = ['here', 'there', 'back'].map((name) => join(directory, `${speaks}-${name}`))
-      const content = randomBytes(3 * 1024 * 1024 + 17)
-      writeFileSync(here!, content)
-      const into = await kubectl(['cp', here!, `${speaks}:${there}`], SPDY_CLIENT)
-      expect([into.code, into.stderr]).toEqual([0, ''])
-      expect(hash(readFileSync(there!))).toBe(hash(content))
-      expect((await kubectl(['cp', `${speaks}:${there}`, back!], SPDY_CLIENT)).code).toBe(0)
-      expect(hash(readFileSync(back!))).toBe(hash(content))
-    })
+  // `kubectl cp` runs commands without input, so with WebSockets it would depend on luck: see `execArgs`.
+  it.each(['all', 'upstream'])('copies files into a container and from it; the kubelet speaks: %s', async (speaks) => {
+    const [here, there, back] = ['here', 'there', 'back'].map((name) => join(directory, `${speaks}-${name}`))
+    const content = randomBytes(3 * 1024 * 1024 + 17)
+    writeFileSync(here!, content)
+    const into = await kubectl(['cp', here!, `${speaks}:${there}`], SPDY_CLIENT)
+    expect([into.code, into.stderr]).toEqual([0, ''])
+    expect(hash(readFileSync(there!))).toBe(hash(content))
+    expect((await kubectl(['cp', `${speaks}:${there}`, back!], SPDY_CLIENT)).code).toBe(0)
+    expect(hash(readFileSync(back!))).toBe(hash(content))
+  })
 
   it('resizes the terminal', async () => {
     for (const [speaks, environment] of [

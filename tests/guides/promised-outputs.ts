@@ -85,7 +85,10 @@ export const PROMISED_OUTPUTS = {
       'kubectl get pods': /^(?=(.*node-1){3})(.*node-2){2}/s,
     },
     '3.8 Predict': { 'kubectl get pods': /(near-.*Running.*\n){10}/ },
-    '3.10 Check your work': { 'kubectl get events': /Preempted by pod/, 'kubectl get pods': /^vip-\S+ +[\da-f-]{36}$/m },
+    '3.10 Check your work': {
+      'kubectl get events': /Preempted by pod/,
+      'kubectl get pods': /^vip-\S+ +[\da-f-]{36}$/m,
+    },
     '3.12 Check your work': { 'npm run cluster -- explain': /OwnPlugin/ },
     '3.13 Check your work': { 'kubectl get pods': [threePods, /(web-.* Running .*\n){6}/] },
   },
