@@ -63,16 +63,13 @@ async function ask<Answer>(request: (client: ApiClient) => Promise<Answer>): Pro
 }
 
 describe('a cluster under --watch', { timeout: 600_000 }, () => {
-  it('leads from its start through the first step', async () => {
+  it('leads from its start into the first step', async () => {
     await cluster.start(...FLAGS)
     expect(await cluster.says(/Write: fitsResources \(.*resources\.ts:\d+\)/)).not.toContain('Things to try')
     cluster.save(`${SCHEDULER}/filters/resources.ts`, solutionOf(`${SCHEDULER}/filters/resources.ts`))
     await cluster.says(/Your first task is done.*\nSee the cure: .*\nNext: portsCollide \(/)
     cluster.save(PORTS, solutionOf(PORTS, 'hasFreePorts'))
     await cluster.says(/portsCollide passes its tests\.\nNext: hasFreePorts \(.*ports\.ts:\d+\)/)
-    cluster.save(PORTS, solutionOf(PORTS))
-    await cluster.says(/Step 3\.3 passes[\s\S]*Next: step 3\.2.*\n.*npm run guide 3\.2\n.*Write: podRequests/)
-    expect(readNotes(root, '03-scheduler').map(({ step }) => step)).toEqual(['3.3'])
   })
 
   it("names the learner's file if a function is gone, and shows a type error", async () => {
@@ -80,8 +77,12 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     expect(await cluster.says(/ports\.ts does not export portsCollide/)).not.toContain('solutions/')
     cluster.save(PORTS, solutionOf(PORTS).replace('a.protocol', 'a.protocl'))
     await cluster.says(/Fault in portsCollide[\s\S]*ports\.ts:\d+\n[\s\S]*'protocl'/)
+  })
+
+  it('ends the step after the repair, and notes its pass', async () => {
     cluster.save(PORTS, solutionOf(PORTS))
-    await cluster.says(/Next: step 3\.2/)
+    await cluster.says(/Step 3\.3 passes[\s\S]*Next: step 3\.2.*\n.*npm run guide 3\.2\n.*Write: podRequests/)
+    expect(readNotes(root, '03-scheduler').map(({ step }) => step)).toEqual(['3.3'])
   })
 
   it('names the planned second round', async () => {
@@ -113,24 +114,26 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     await cluster.says(/You have finished the core of lab 3/)
   })
 
-  it('stops controllers that create pods without end, also after a new start, until a repair cleans up', async () => {
+  it('stops controllers that create pods without end, and keeps them stopped until a repair cleans up', async () => {
     const isStopped = () => cluster.components()[CONTROLLERS]?.stopped
+    // A start tests no code of lab 4, so the guard has to do that.
+    await cluster.command('down')
     cluster.saveWithLine(CLAIMS, 'claim', FORGETS_OWN_PODS)
-    await cluster.says(/counts 0 of its own 3 pods/)
+    await cluster.start(...FLAGS)
     const labels = { app: 'shop' }
-    const template = { metadata: { labels }, spec: { containers: [{ name: 'shop', image: 'shop:1' }] } }
+    // No scheduler has this name, so no kubelet has to start and stop all these pods.
+    const podSpec = { schedulerName: 'none', containers: [{ name: 'shop', image: 'shop:1' }] }
+    const template = { metadata: { labels }, spec: podSpec }
     const spec = { replicas: 3, selector: { matchLabels: labels }, template }
     await ask((client) =>
       client.create(resources.deployments, { metadata: { namespace: 'default', name: 'shop' }, spec }),
     )
-    await cluster.says(/kube-controller-manager is stopped until your code/)
+    await cluster.says(/kube-controller-manager is stopped until your code.*\n.*fails its tests/)
     await expect.poll(isStopped).toBe(true)
 
-    await cluster.command('down')
-    await cluster.start(...FLAGS)
-    await cluster.says(/kube-controller-manager is stopped until your code/)
     cluster.saveWithLine(CLAIMS, 'claim', `// a comment\n${FORGETS_OWN_PODS}`)
-    await cluster.says(/kube-controller-manager stays stopped until your code passes/)
+    await cluster.says(/kube-controller-manager stays stopped until your code passes[\s\S]*counts 0 of its own 3 pods/)
+    await cluster.says(/kube-controller-manager is stopped until your code.*\n.*fails its tests/)
     cluster.save(CLAIMS, 'if (')
     await cluster.says(/It is not loaded/)
     expect(isStopped()).toBe(true)

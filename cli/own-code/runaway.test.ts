@@ -59,6 +59,10 @@ it('stops wrong code whose pods keep growing beyond 100, and says so once', () =
   ])
 })
 
+it('stops wrong code that finds many pods at its start, and adds more', () => {
+  expect(guarded('wrong').isStoppedAfter([170, 180, 175, 190, 200])).toBe(true)
+})
+
 it('never stops code that passes', () => {
   expect(guarded('right').isStoppedAfter([...GROWING, 500, 1_000])).toBe(false)
 })
