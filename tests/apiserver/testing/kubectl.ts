@@ -56,7 +56,7 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
   const spdy = { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' }
   const environment = { PATH: process.env.PATH, HOME: home, KUBECONFIG: kubeconfig, ...frugal, ...spdy }
 
-  const runOnce = (command: string, { stdin, enough, limitMs, environment: more }: KubectlOptions = {}) =>
+  const kubectl = (command: string, { stdin, enough, limitMs, environment: more }: KubectlOptions = {}) =>
     new Promise<KubectlResult>((resolve, reject) => {
       const child = spawn(program, splitWords(command), { cwd: home, env: { ...environment, ...more } })
       let stdout = ''
@@ -77,14 +77,6 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
         resolve({ code, stdout: withoutDeletionNamespace(stdout), stderr })
       })
     })
-
-  /** kubectl allows ten seconds for a TLS handshake, which a very busy machine can miss. The request was not sent then. */
-  async function kubectl(command: string, options?: KubectlOptions): Promise<KubectlResult> {
-    const result = await runOnce(command, options)
-    const missedHandshake = result.code === 1 && result.stderr.includes('TLS handshake timeout')
-    return missedHandshake ? runOnce(command, options) : result
-  }
-
   return Object.assign(kubectl, {
     kubeconfig,
     directory: home,
