@@ -124,7 +124,9 @@ describe('a cluster under --watch', { timeout: 600_000 }, () => {
     // No scheduler has this name, so no kubelet has to start and stop all these pods.
     const podSpec = { schedulerName: 'none', containers: [{ name: 'shop', image: 'shop:1' }] }
     const template = { metadata: { labels }, spec: podSpec }
-    const spec = { replicas: 3, selector: { matchLabels: labels }, template }
+    // The mistake also creates ReplicaSets. The repair must empty them, although no pod becomes available.
+    const strategy = { rollingUpdate: { maxUnavailable: '100%' } }
+    const spec = { replicas: 3, selector: { matchLabels: labels }, strategy, template }
     await ask((client) =>
       client.create(resources.deployments, { metadata: { namespace: 'default', name: 'shop' }, spec }),
     )
