@@ -24,7 +24,8 @@ import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { cleanUp } from '#cluster/operations/teardown.ts'
 import { contentsOf, describeHolder, type HeldLock, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
-import { claimDirectory } from '#cluster/small/small-cluster.ts'
+import { startCommand } from '#cluster/processes/start-command.ts'
+import { claimDirectory, SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
@@ -81,9 +82,11 @@ async function demandDocker(docker: Dockerode, isForLabs: boolean): Promise<void
   const remedy = refusal && (await obstacleToInstalling(refusal))
   if (!remedy) return
   const simulated = 'Without Docker, your components can run with simulated pods, but serve no page:'
+  const start = isForLabs
+    ? startCommand(clusterDirectory('default'), ['--mine all', '--watch', '--runtime fake'])
+    : startCommand(clusterDirectory(SMALL_CLUSTER), ['--small', '--mine all', '--runtime fake'])
   throw new UsageError(
-    `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n` +
-      `${simulated} npm start -- ${isForLabs ? '--mine all --watch' : '--small --mine all'} --runtime fake`,
+    `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n${simulated} ${start}`,
   )
 }
 

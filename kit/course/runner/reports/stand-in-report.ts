@@ -39,7 +39,7 @@ export function standIns(
       lines.push(`${about}: the solution stands in for what you have not written in ${namesOf(lab, steps)}.`)
     }
     if (!isSmall(lab.number) && unwrittenSteps(root, lab, small).length < small.length) {
-      lines.push(`${about}: your ${small[0]!.files.join()} does not run here. It runs with npm start -- --small.`)
+      lines.push(`${about}: your ${small[0]!.files.join()} does not run here. It runs if you start with --small.`)
     }
     return lines
   })
