@@ -9,7 +9,10 @@ import { printOverview } from './overview.ts'
 import { isSmallClusterRunning } from './running-cluster.ts'
 
 vi.mock('./finale-record.ts', () => ({ hasPlayedFinale: vi.fn(() => false) }))
-vi.mock('./running-cluster.ts', () => ({ isSmallClusterRunning: vi.fn(async () => false) }))
+vi.mock('./running-cluster.ts', async (importOriginal) => ({
+  ...(await importOriginal()),
+  isSmallClusterRunning: vi.fn(async () => false),
+}))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
