@@ -370,6 +370,22 @@ describe('a write is right if it is right for some state that its writer can hav
   })
 })
 
+it('a ReplicaSet may adopt an orphan and delete it in one decision, if it had a pod too many', async () => {
+  const withReplicas = (replicas: number) => (cluster: Script) => {
+    const set = cluster.create('ReplicaSet', 'web', { spec: { replicas, selector: { matchLabels: WEB.labels } } })
+    const own = cluster.runningPod('own', { ...WEB, ...ownedBy(set) })
+    const orphan = cluster.runningPod('orphan', WEB)
+    cluster.create('ConfigMap', 'later')
+    cluster.betweenWritesMs = 5
+    // The controller has decided already, so it does not know of this deletion.
+    cluster.delete(own)
+    const metadata = { ...orphan.metadata, ...ownedBy(set) }
+    cluster.delete(cluster.update(orphan, { metadata }, manager('replicaset')), manager('replicaset'))
+  }
+  expect(await rulesBrokenBy(withReplicas(1), [])).toEqual([])
+  expect(await rulesBrokenBy(withReplicas(2), [])).toEqual(['replica-count'])
+})
+
 it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
   const constraint = { maxSkew: 1, topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }
   const spread = { topologySpreadConstraints: [constraint] }
