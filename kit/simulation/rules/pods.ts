@@ -64,7 +64,7 @@ export const gracefulTermination: WriteRule<Pod> = {
     'and sidecars stop after it, the last one first',
   exception:
     'The rule does not judge a pod that was deleted twice, had a container crash, or whose kubelet had a fault, ' +
-    'nor a container that a probe can have stopped.',
+    'nor a container that a probe can have stopped. An eviction by the kubelet may kill a container earlier.',
   keptBy: [
     '05-kubelet/termination.ts#gracePeriodSeconds',
     '05-kubelet/termination.ts#graceAfterHook',
@@ -88,6 +88,8 @@ export const gracefulTermination: WriteRule<Pod> = {
 
     const endOf = (container: Container) => Date.parse(statusOf(pod, container)?.state?.terminated?.finishedAt ?? '')
     const lateMs = endOf(killed) - Date.parse(pod.metadata.deletionTimestamp!)
+    // A hard eviction has a grace period of its own, also if the pod is deleted at the same time.
+    if (pod.status?.reason === 'Evicted' && lateMs < -GRACE_SLACK_MS) return EXCUSED
     if (Math.abs(lateMs) > GRACE_SLACK_MS) {
       const distance = `${Math.abs(lateMs) / 1000} s ${lateMs < 0 ? 'before' : 'after'}`
       return `${nameOf(pod)} was killed ${distance} the end of its grace period`

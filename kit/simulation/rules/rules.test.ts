@@ -410,6 +410,22 @@ it('a container waits twice as long before each restart, and not before its firs
   expect([await brokenBy(10, 1), await brokenBy(20, 2), await brokenBy(10, 4)]).toEqual([true, true, true])
 })
 
+it('an eviction may cut the grace period of a deleted pod short, but may not extend it', async () => {
+  async function isBlamed(reason: string | undefined, finishedAt: string): Promise<boolean> {
+    const script = (cluster: Script) => {
+      const pod = cluster.runningPod('web')
+      const deletion = { deletionTimestamp: '2026-01-01T00:00:30Z', deletionGracePeriodSeconds: 30 }
+      const deleted = cluster.update(pod, { metadata: { ...pod.metadata, ...deletion } })
+      const containerStatuses = [{ name: 'main', state: { terminated: { exitCode: 137, finishedAt } } }]
+      cluster.update(deleted, { status: { phase: 'Failed', reason, containerStatuses } }, KUBELET)
+    }
+    return (await rulesBrokenBy(script, [])).includes('graceful-termination')
+  }
+  expect(await isBlamed('Evicted', '2026-01-01T00:00:01Z')).toBe(false)
+  expect(await isBlamed('Evicted', '2026-01-01T00:01:00Z')).toBe(true)
+  expect(await isBlamed(undefined, '2026-01-01T00:00:01Z')).toBe(true)
+})
+
 it('the scheduler preempts the less important of two pods that would do', async () => {
   const preempting = (victim: number) => (cluster: Script) => {
     cluster.node('2')
