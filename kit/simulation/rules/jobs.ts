@@ -1,6 +1,7 @@
 /** Rules for Jobs: each pod is counted once, and each Job ends when its counts say so. */
 import type { CronJob, Job, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { History } from './history.ts'
 import { isActive, isFinished, isRefusedPods, namesOf, REFUSED_PODS } from './pod-state.ts'
 import {
   type EndRule,
@@ -28,25 +29,38 @@ const hasSucceeded = ({ status }: Pod) => status?.phase === 'Succeeded'
 export const podsCountOnce: WriteRule<Job> = {
   name: 'pods-count-once',
   statement: 'A Job counts each pod once, and ends only when its counts say so',
-  exception: `${EXTRA_POD} A late request can report a success after the deadline.`,
+  exception:
+    `${EXTRA_POD} A late request can report a success after the deadline. ` +
+    'An indexed Job may count a pod twice if it has listed the pod as failed, and the pod succeeds after all.',
   keptBy: ['04-controllers/workloads/job.ts#countFinished', '04-controllers/workloads/job.ts#jobVerdict'],
   resource: 'jobs',
   appliesTo: ({ after, controller }) => controller === 'job' && !!after?.status,
   check(write, evidence) {
     const job = write.after!
-    const wrong = wrongCount(job, evidence.history.everControlledBy<Pod>(job)) ?? wrongEnd(write, evidence)
+    const wrong = wrongCount(job, evidence.history) ?? wrongEnd(write, evidence)
     return wrong ? `${nameOf(job)} ${wrong}` : judgeSuccess(write, evidence)
   },
 }
 
-/** @param pods all that the Job has ever had */
-function wrongCount({ status }: Job, pods: readonly Pod[]): string | undefined {
-  const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = status!
+function wrongCount(job: Stored<Job>, history: History): string | undefined {
+  const pods = history.everControlledBy<Pod>(job)
+  const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = job.status!
   const successes = succeeded + (uncounted?.succeeded?.length ?? 0)
   const all = successes + failed + (uncounted?.failed?.length ?? 0)
   const real = pods.filter(hasSucceeded).length
   if (successes > real) return `counts ${successes} succeeded pods, and has had ${real}`
-  return all > pods.length ? `counts ${all} finished pods, and has had ${pods.length} pods` : undefined
+  if (all <= pods.length || all <= pods.length + podsThatMayCountTwice(job, history).length) return undefined
+  return `counts ${all} finished pods, and has had ${pods.length} pods`
+}
+
+/**
+ * An indexed Job completes the index of each succeeded pod that still has its finalizer, even if it has listed that pod
+ * as failed before. Source: kubernetes `pkg/controller/job/indexed_job_utils.go` (calculateSucceededIndexes).
+ */
+function podsThatMayCountTwice(job: Stored<Job>, history: History): Stored<Pod>[] {
+  if (job.spec?.completionMode !== 'Indexed') return []
+  const listed = history.writesOf<Job>(job).flatMap(({ after }) => after?.status?.uncountedTerminatedPods?.failed ?? [])
+  return history.everControlledBy<Pod>(job).filter((pod) => hasSucceeded(pod) && listed.includes(pod.metadata.uid))
 }
 
 function wrongEnd({ before, after, by }: WriteOf<Job>, { cluster, faults }: Evidence): string | undefined {

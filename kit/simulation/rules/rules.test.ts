@@ -451,6 +451,19 @@ it('a short fault of the node controller is no excuse for marking a node that is
   expect(await rulesBrokenBy(markedAfter(60_000), [])).toEqual([])
 })
 
+it('only an indexed Job may count a pod twice, and only one that it has listed as failed', async () => {
+  const countingTwice = (completionMode: string, isListed: boolean) => (cluster: Script) => {
+    const job = cluster.create('Job', 'batch', { spec: { completionMode, template: {} } })
+    const pod = cluster.create('Pod', 'batch-0', { metadata: ownedBy(job), status: { phase: 'Succeeded' } })
+    const uncountedTerminatedPods = { failed: isListed ? [pod.metadata.uid] : [] }
+    const listing = cluster.update(job, { status: { uncountedTerminatedPods } }, manager('job'))
+    cluster.update(listing, { status: { succeeded: 1, failed: 1 } }, manager('job'))
+  }
+  expect(await rulesBrokenBy(countingTwice('Indexed', true), [])).toEqual([])
+  expect(await rulesBrokenBy(countingTwice('Indexed', false), [])).toEqual(['pods-count-once'])
+  expect(await rulesBrokenBy(countingTwice('NonIndexed', true), [])).toEqual(['pods-count-once'])
+})
+
 it('a StatefulSet that shrinks must wait for each pod to go', async () => {
   const shrink = withOwner('StatefulSet', { replicas: 0 }, (cluster, metadata) => {
     cluster.runningPod('web-1', { ...metadata, deletionTimestamp: '2026-01-01T00:00:00Z' })
