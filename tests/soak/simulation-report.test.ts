@@ -32,6 +32,7 @@ it('reports a surplus pod of a ReplicaSet with one command, the rule, the writes
   expect(commands).toEqual([expect.stringMatching(/^kubectl create -f deployment-[\w-]+\.yaml$/)])
   expect(sentence).toMatch(/Broken rule \(replica-count\).*replicaset controller created Pod/s)
   expect(sentence).toContain('reconcileReplicaSet in labs/04-controllers/src/replicaset/reconcile.ts')
+  expect(sentence).toMatch(/with our solutions, run: npm run soak -- simulation --from 3 --seeds 1$/)
   expect(replay).toMatch(/^npm run soak -- simulation --from 3 --seeds 1 --steps \d+ --mine 4$/)
   expect(existsSync(join(root, page, commands![0].split(' ').at(-1)!))).toBe(true)
 })

@@ -21,7 +21,10 @@ export async function trySimulation(seed: number, { steps, onCounts }: SeedOptio
   const run = steps ? whole : await shrink(whole, (fewer) => playScenario(seed, fewer))
   const mine = process.env.LAB_MINE
   const flags = `--from ${seed} --seeds 1 --steps ${run.steps.join() || 'none'}${mine ? ` --mine ${mine}` : ''}`
-  const sentence = describeFailure(run, run.violation!, parseMine(mine))
+  const ownLabs = parseMine(mine)
+  const report = describeFailure(run, run.violation!, ownLabs)
+  const withOurs = `To try the same seed with our solutions, run: npm run soak -- simulation --from ${seed} --seeds 1`
+  const sentence = ownLabs.length > 0 ? `${report}\n\n${withOurs}` : report
   return { seed, sentence, page: await saveRun(run), replay: `npm run soak -- simulation ${flags}` }
 }
 
