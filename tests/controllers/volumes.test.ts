@@ -228,3 +228,24 @@ it('a claim gets the free volume that it names only if that fits, whatever its s
   await pass(2)
   expect(phaseOf('size')).toBe('Bound')
 })
+
+it('a volume is released if its claim is deleted before the claim has named the volume', async () => {
+  const slow = { storageClassName: 'slow', accessModes: spec.accessModes }
+  // The claim asks for another volume, so it never names this one.
+  const claim = await create('persistentVolumeClaims', {
+    metadata: { name: 'c' },
+    spec: { ...spec, ...slow, volumeName: 'other' },
+  })
+  const claimRef = { namespace, name: 'c', uid: claim.metadata.uid }
+  await cluster.client.create(resources.persistentVolumes, {
+    metadata: { name: 'disk' },
+    spec: { ...slow, capacity: { storage: '1Gi' }, hostPath: { path: '/data' }, claimRef },
+  })
+  await pass(2)
+  const phase = () => get<PersistentVolume>('persistentVolumes', 'disk').status?.phase
+  expect(phase()).not.toBe('Released')
+
+  await remove('persistentVolumeClaims', 'c')
+  await pass(2)
+  expect(phase()).toBe('Released')
+})

@@ -48,9 +48,14 @@ export function startVolumeBinder(context: ControllerContext): Controller {
     for (const claim of claims.list()) if (claim.status?.phase !== 'Bound') enqueue(objectKey(claim))
   }
 
-  claims.subscribe(({ object }) => {
+  claims.subscribe(({ type, object }) => {
     enqueue(objectKey(object))
     if (object.spec?.volumeName) enqueue(object.spec.volumeName)
+    if (type !== 'deleted') return
+    // A volume names its claim before the claim names the volume, and the claim can be deleted in between.
+    for (const volume of volumes.list()) {
+      if (volume.spec?.claimRef?.uid === object.metadata.uid) enqueue(objectKey(volume))
+    }
   })
   volumes.subscribe(({ type, object }) => {
     enqueue(objectKey(object))
