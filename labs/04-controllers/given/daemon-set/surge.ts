@@ -26,22 +26,23 @@ export function surgePlan(nodes: readonly DaemonNode[], maxSurge: number): Daemo
     if (mayStart && !updated && !old) create.push(name)
   }
   if (create.length + unwanted.length > 0) return { create, delete: unwanted.map(({ pod }) => pod) }
-  return updatePlan(
-    nodes.filter(({ mayStart }) => mayStart),
-    maxSurge,
-  )
+  return updatePlan(nodes, maxSurge)
 }
 
-/** A node may have two pods, an old and an updated one, until the updated one is available. */
+/**
+ * A node may have two pods, an old and an updated one, until the updated one is available. That also holds for a node
+ * that takes no new pods any more, because it may have got its taint in the middle of the update.
+ */
 function updatePlan(nodes: readonly DaemonNode[], maxSurge: number): DaemonPlan {
   const broken: string[] = []
   const healthy: string[] = []
   const replaced: Stored<Pod>[] = []
   let surging = 0
-  for (const { name, pods } of nodes) {
+  for (const { name, mayStart, pods } of nodes) {
     const { updated, old } = pairOf(pods.filter(({ pod }) => !pod.metadata.deletionTimestamp))
     if (!old) continue
     if (updated?.isAvailable) replaced.push(old.pod)
+    else if (!mayStart) continue
     else if (updated) surging += 1
     else (old.isAvailable ? healthy : broken).push(name)
   }
