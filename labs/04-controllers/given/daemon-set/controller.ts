@@ -4,7 +4,7 @@ import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Node, objectKey, type Stored } from '#kit/api/objects.ts'
 import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
-import { performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { PodFailureBackoff } from '../job/backoff.ts'
 import { nodeOfPod } from './pods.ts'
 import { reconcileDaemonSet } from './reconcile.ts'
@@ -18,10 +18,7 @@ export function startDaemonSetController(context: ControllerContext): Controller
 
   const controller = createController(context, 'daemonset-controller', needs, async (key, executor) => {
     const daemonSet = daemonSets.get(key)
-    if (!daemonSet) {
-      expectations.forget(key)
-      return undefined
-    }
+    if (!daemonSet) return undefined
     const nowMs = clock.now()
     const world = {
       daemonSet,
@@ -41,6 +38,7 @@ export function startDaemonSetController(context: ControllerContext): Controller
     for (const daemonSet of daemonSets.list()) enqueue(objectKey(daemonSet))
   }
 
+  observeExpectedPods(expectations, 'DaemonSet', daemonSets, pods)
   daemonSets.subscribe(({ object }) => enqueue(objectKey(object)))
   nodes.subscribe((delta) => {
     if (delta.type !== 'updated' || !isDeepStrictEqual(placeOf(delta.previous), placeOf(delta.object))) enqueueAll()
@@ -50,10 +48,8 @@ export function startDaemonSetController(context: ControllerContext): Controller
     const owner = controllerOf(object)
     if (owner?.kind === 'DaemonSet') {
       const key = `${object.metadata.namespace}/${owner.name}`
-      if (type === 'added') expectations.creationSeen(key)
       const hasFailed = type === 'deleted' && object.status?.phase === 'Failed'
       if (hasFailed) backoff.podEnded(`${key} ${nodeOfPod(object)}`, object, clock.now())
-      if (type === 'deleted' || object.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(object))
       enqueue(key)
     }
     for (const key of otherConcernedOwners(delta, 'DaemonSet', daemonSets)) enqueue(key)

@@ -3,9 +3,12 @@
  * again before its cache shows them. Given.
  */
 import type { Expectations } from '#controllers/replicaset/expectations.ts'
+import { controllerOf, objectKey, type Pod } from '#kit/api/objects.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
-import type { Action, Write } from '#kit/contracts/controllers.ts'
+import type { Action, AnyObject, Write } from '#kit/contracts/controllers.ts'
+import { ownerKey } from './concerned-owners.ts'
 import type { Executor, Observer } from './executor.ts'
+import type { Informer } from './informer.ts'
 
 export async function performExpecting(
   { expectations, executor, clock }: { expectations: Expectations; executor: Executor; clock: Clock },
@@ -34,6 +37,30 @@ export async function performExpecting(
     // The writes after a failed one were never sent, so no watch will show them.
     for (const write of unanswered) stopExpecting(write)
   }
+}
+
+/**
+ * Tells the expectations what the informers see. Their key is a name, and a new owner can have the name of a deleted
+ * one. The new owner must neither wait for the pods of its predecessor, nor take them for the pods that it waits for.
+ *
+ * Source: kubernetes `pkg/controller/replicaset/replica_set.go` (deleteRS, addPod, resolveControllerRef).
+ */
+export function observeExpectedPods<Owner extends AnyObject>(
+  expectations: Expectations,
+  kind: string,
+  owners: Informer<Owner>,
+  pods: Informer<Pod>,
+): void {
+  owners.subscribe(({ type, object }) => {
+    if (type === 'deleted') expectations.forget(objectKey(object))
+  })
+  pods.subscribe(({ type, object: pod }) => {
+    const key = ownerKey(pod, kind)
+    if (!key) return
+    const isOfPresentOwner = owners.get(key)?.metadata.uid === controllerOf(pod)?.uid
+    if (type === 'added' && isOfPresentOwner) expectations.creationSeen(key)
+    if (type === 'deleted' || pod.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(pod))
+  })
 }
 
 const RECHECK_MS = 60_000

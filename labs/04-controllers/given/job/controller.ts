@@ -3,7 +3,7 @@ import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Job, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
-import { performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { isFinished } from '../pods.ts'
 import { PodFailureBackoff } from './backoff.ts'
 import { isTracked } from './pods.ts'
@@ -25,7 +25,6 @@ export function startJobController(context: ControllerContext): Controller {
   const controller = createController(context, 'job-controller', [jobs, pods], async (key, executor) => {
     const job = jobs.get(key)
     if (!job) {
-      expectations.forget(key)
       backoff.forget(key)
       replaced.delete(key)
       return undefined
@@ -45,6 +44,7 @@ export function startJobController(context: ControllerContext): Controller {
   })
   const { enqueue, enqueueAfter } = controller.loop
 
+  observeExpectedPods(expectations, 'Job', jobs, pods)
   jobs.subscribe((delta) => {
     const isNewWish = delta.type !== 'updated' || generation(delta.previous) !== generation(delta.object)
     if (isNewWish) enqueue(objectKey(delta.object))
@@ -57,8 +57,6 @@ export function startJobController(context: ControllerContext): Controller {
     if (owner?.kind !== 'Job') return
     const key = `${pod.metadata.namespace}/${owner.name}`
     const previous = delta.type === 'updated' ? delta.previous : undefined
-    if (delta.type === 'added') expectations.creationSeen(key)
-    if (delta.type === 'deleted' || pod.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(pod))
     const job = jobs.get(key)
     const endsNow = delta.type !== 'deleted' && hasEnded(job, pod) && !(previous && hasEnded(job, previous))
     if (endsNow && isTracked(pod)) backoff.podEnded(key, pod, clock.now())

@@ -13,7 +13,7 @@ import type { Action } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import type { Executor } from '../framework/executor.ts'
-import { performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import type { Informer } from '../framework/informer.ts'
 import { isActive } from '../pods.ts'
 import type { Replicator, ReplicatorResource } from './replicator.ts'
@@ -32,10 +32,7 @@ export function startReplicaSetController(
 
   const controller = createController(context, component, [owners, pods], async (key, executor) => {
     const owner = owners.get(key)
-    if (!owner) {
-      expectations.forget(key)
-      return undefined
-    }
+    if (!owner) return undefined
     const nowMs = context.clock.now()
     const neighbours = neighboursOf(owner)
     const decision = reconcileReplicaSet({
@@ -83,16 +80,14 @@ export function startReplicaSetController(
     }
   }
 
+  observeExpectedPods(expectations, kind, owners, pods)
   owners.subscribe(({ object }) => controller.loop.enqueue(objectKey(object)))
   pods.subscribe((delta) => {
     const pod = delta.object
     const key = ownerKey(pod)
     const previousKey = delta.type === 'updated' ? ownerKey(delta.previous) : undefined
-    if (key) {
-      if (delta.type === 'added') expectations.creationSeen(key)
-      if (delta.type === 'deleted' || pod.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(pod))
-      controller.loop.enqueue(key)
-    } else if (delta.type !== 'deleted') enqueuePossibleAdopters(pod)
+    if (key) controller.loop.enqueue(key)
+    else if (delta.type !== 'deleted') enqueuePossibleAdopters(pod)
     if (previousKey && previousKey !== key) controller.loop.enqueue(previousKey)
   })
   return controller
