@@ -3,8 +3,8 @@
  */
 import { timeoutFactor } from './timeout-factor.ts'
 
-/** An attempt may start a process, so the pause grows with the time that has passed: up to half a second. */
-const pauseAfter = (waitedMs: number) => Math.min(50 + waitedMs / 20, 500)
+/** An attempt may start a process, so the pause grows with the time that has passed: up to a second. */
+const pauseAfter = (waitedMs: number) => Math.min(50 + waitedMs / 10, 1000)
 /** More often, because the check asks no other process. */
 const LOOK_OFTEN_MS = 5
 /** Less than the timeout of a patient test (four minutes), which would have no useful message. */
