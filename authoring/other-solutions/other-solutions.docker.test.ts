@@ -17,6 +17,7 @@ import { readParts } from '#course/runner/parts/parts.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { sample } from '#testing/sampling.ts'
+import { inThisShare } from '#testing/shares.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createBuilder } from '#tests/guides/builder.ts'
 import type { PristineTree } from '../../checker/judge/pristine-tree.ts'
@@ -55,7 +56,7 @@ const checks: Record<string, (root: string, test: TestContext) => Promise<void>>
 }
 
 const all = Object.keys(solutions).flatMap((name) => Object.keys(checks).map((check) => `${name} ${check}`))
-const chosen = OTHER_SOLUTION ? all : sample(all, { of: 'checks', only: SAMPLE })
+const chosen = inThisShare(OTHER_SOLUTION ? all : sample(all, { of: 'checks', only: SAMPLE }))
 
 describeWith(['docker', 'kubectl', 'etcd', 'etcdctl'], "somebody else's code:", () => {
   describe.each(Object.entries(solutions))('%s', (name, source) => {
