@@ -54,7 +54,9 @@ const retriesByFile = new Map<string | undefined, number>()
 
 /**
  * If etcd's leader stands still for a second, the other members elect a new one, and the requests of that moment fail.
- * Such a request is sent again, as a user would do it. Each retry is printed and counted, and too many of them fail the
+ * Kubernetes does that, too, so every client must send such a request again, and kubectl leaves that to its user.
+ *
+ * Only the request is repeated, never an assertion. Each retry is printed and counted, and too many of them fail the
  * test. Every other error is thrown.
  *
  * @returns undefined if a write has had its effect, but its answer was lost
