@@ -135,7 +135,7 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     )
     await cluster.says(/Could not resolve/)
     cluster.save('labs/03-scheduler/src/helper.ts', "console.log('one')")
-    await cluster.says(/kube-scheduler \| one/)
+    await cluster.loadsAndPrints(/helper\.ts saved\. kube-scheduler/, /kube-scheduler \| one/)
     await cluster.command('stop', 'kube-scheduler')
     cluster.save('labs/03-scheduler/src/helper.ts', "console.log('two')")
     await cluster.says(/kube-scheduler stays stopped/)
@@ -149,8 +149,9 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     rmSync(join(root, 'labs/03-scheduler/src/helper.ts'))
     symlinkSync(join(root, 'elsewhere.ts'), join(root, 'labs/03-scheduler/src/helper.ts'))
     await cluster.says(/kube-scheduler \| three/)
+    await cluster.says(/helper\.ts saved\. kube-scheduler (runs|has restarted)/)
     cluster.save('elsewhere.ts', "console.log('four')")
-    await cluster.says(/helper\.ts saved[\s\S]*kube-scheduler \| four/)
+    await cluster.loadsAndPrints(/helper\.ts saved\. kube-scheduler/, /kube-scheduler \| four/)
   })
 
   it('does not say that a saved function runs if only our stand-in would call it', async () => {
@@ -171,13 +172,15 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     writePart(STORE, 'encodeObject', 'return JSON.stringify(object.metadata)')
     await cluster.says(/Step 2\.3 fails .*\n.*\n.*Fault in encodeObject[\s\S]*not loaded.*npm run cluster -- load/)
     cluster.save(shared, `${readFileSync(join(root, shared))}\n// edited\n`)
-    await cluster.says(/not loaded/)
+    await cluster.says(/Its tests run first[\s\S]*your new code of lab 2 is not loaded/)
 
     await cluster.command('kill', 'kube-apiserver')
     cluster.saveWithLine('labs/05-kubelet/src/pleg.ts', 'diffRelist', "console.log('a relist')")
     await cluster.says(/kubelet-node-1 runs your new code/)
     await expect.poll(() => ask((client) => client.get(resources.configMaps, PRECIOUS))).toBeDefined()
     expect(['kube-apiserver', 'kubelet-node-1'].map(codeOfLab2)).toEqual(before)
+    // Otherwise, the results of this save would come between those of the next test.
+    await cluster.says(/Step 5\.5 passes[\s\S]*Write: /)
   })
 
   it('takes skipped tests for no pass, and tests a helper in JavaScript', async () => {
@@ -188,10 +191,10 @@ describe('a cluster with mistakes of the learner', { timeout: 600_000 }, () => {
     writeFileSync(join(root, STORE_TESTS), tests.replace('describe(', 'describe.skip('))
     const right = textOf('solutions/02-apiserver/storage/object-store.ts').replace('JSON.stringify(', 'encode(')
     cluster.save(STORE, `import { encode } from './encode.js'\n${right}`)
-    await cluster.says(/Step 2\.3 has skipped tests.*\n.*\.skip from .*object-store\.test\.ts.*\n.*not loaded/)
+    await cluster.says(/Step 2\.3 has skipped tests.*\n.*\.skip from .*object-store\.test\.ts[\s\S]*not loaded/)
     writeFileSync(join(root, STORE_TESTS), tests)
     cluster.save(STORE, textOf(STORE))
-    await cluster.says(/runs? your new code/)
+    await cluster.says(/kube-apiserver.* runs? your new code/)
     // Without a retry: the server answers by now.
     await ask((client) => client.get(resources.configMaps, PRECIOUS))
 

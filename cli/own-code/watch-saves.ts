@@ -115,7 +115,9 @@ export function watchSaves(lab: number, { directory, loader, screen, started, te
     if (isOutdated(signal)) return
     tested = save.texts
     if (verdict !== 'right') {
-      screen.pin(folder, paint.open(`So it is not loaded, and ${whatRuns()}. To load it anyway: ${loadCommand}`))
+      // The output of components, and the results of another lab, may stand between the verdict and this line.
+      const consequence = `So your new code of lab ${lab} is not loaded, and ${whatRuns()}.`
+      screen.pin(folder, paint.open(`${consequence} To load it anyway: ${loadCommand}`))
       return
     }
     const { message, hasFailed } = await load(save, signal)

@@ -40,7 +40,7 @@ describeWith(['docker'], 'npm start -- --mine 3,5 --watch', () => {
     const { containerID } = (await pod()).status!.containerStatuses![0]!
 
     cluster.saveWithLine('labs/05-kubelet/src/pod-actions.ts', 'computePodActions', "console.log('a sync')")
-    await cluster.says(/kubelet-node-1 and kubelet-node-2 run your new code[\s\S]*kubelet-node-2 \| a sync/)
+    await cluster.loadsAndPrints(/kubelet-node-1 and kubelet-node-2 run your new code/, /kubelet-node-2 \| a sync/)
     await cluster.says(/computePodActions pass their tests\.[\s\S]*Next: shouldRestart/)
     expect((await pod()).status?.containerStatuses).toMatchObject([{ containerID, restartCount: 0 }])
     const restarted = Object.entries(cluster.components()).filter(([name, { pid }]) => pid !== before[name]!.pid)
