@@ -41,7 +41,7 @@ export interface LoadResult {
 
 const START_TIMEOUT_MS = 30_000
 /** If a start takes longer, the output of the new code may tell why. */
-export const HOLD_OUTPUT_MS = 5_000
+const HOLD_OUTPUT_MS = 5_000
 /** After a restart of these, no request is answered for a moment. */
 const PROGRAMS_BEHIND_API: readonly Program[] = ['etcd', 'kube-apiserver']
 

@@ -9,13 +9,14 @@ import { execFile, spawn } from 'node:child_process'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { HOLD_OUTPUT_MS } from '#cli/own-code/code-loader.ts'
 import { clusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 
 const TIMEOUT_MS = 240_000
 const LOOK_EVERY_MS = 50
+/** For this long, the terminal holds back the output of new code that is still being loaded. */
+const HOLD_OUTPUT_MS = 5_000
 /** What a component has printed or called. Such a line can come between any two messages. */
 const LINES_FROM_LOGS = /^\S+ (\||has called your) .*\n/gm
 
