@@ -19,8 +19,7 @@ import { serveCluster } from './serve-cluster.ts'
 
 /** The answer to `/incident/…` is a line of JSON for each of these. */
 export type ControlEvent =
-  | { readonly text: string; readonly stream: 'stdout' | 'stderr' }
-  | { readonly exitCode: number }
+  { readonly text: string; readonly stream: 'stdout' | 'stderr' } | { readonly exitCode: number }
 
 const TICK_MS = 100
 const MAX_TICK_MS = 1_000

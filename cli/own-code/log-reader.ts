@@ -9,8 +9,7 @@ import { shortened } from './shortened.ts'
 
 /** `continued` is a further line of the message that was `printed` last. */
 export type LogEntry =
-  | Problem
-  | { readonly kind: 'started' | 'called' | 'printed' | 'continued'; readonly text: string }
+  Problem | { readonly kind: 'started' | 'called' | 'printed' | 'continued'; readonly text: string }
 
 export interface Problem {
   readonly kind: 'error' | 'blocked' | 'unblocked' | 'exited'

@@ -16,8 +16,7 @@ import { seededRandom } from './seeded-entropy.ts'
 
 /** A pod; some pod on a node, which no policy selects; or a machine outside the cluster that sends to this node. */
 export type Client =
-  | { readonly namespace: string; readonly pod: string }
-  | { readonly node: string; readonly outside?: boolean }
+  { readonly namespace: string; readonly pod: string } | { readonly node: string; readonly outside?: boolean }
 
 export interface Connection {
   /** A dropped packet, and one that reaches no pod, end in a timeout. */

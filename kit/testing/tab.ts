@@ -2,17 +2,7 @@
 import type { KeyInput, Page } from 'puppeteer-core'
 
 export type Key =
-  | 'Control'
-  | 'Shift'
-  | 'Enter'
-  | 'End'
-  | 'Delete'
-  | 'Backspace'
-  | 'Escape'
-  | 'Tab'
-  | 'ArrowLeft'
-  | 'a'
-  | 'z'
+  'Control' | 'Shift' | 'Enter' | 'End' | 'Delete' | 'Backspace' | 'Escape' | 'Tab' | 'ArrowLeft' | 'a' | 'z'
 
 export interface Tab {
   goto(url: string): Promise<unknown>

@@ -27,14 +27,7 @@ declare module 'vitest' {
 }
 
 export type ProjectName =
-  | 'shared'
-  | 'alone'
-  | 'docker'
-  | 'slow'
-  | 'slow-shared'
-  | 'slow-mocks'
-  | 'slow-pages'
-  | 'slow-installs'
+  'shared' | 'alone' | 'docker' | 'slow' | 'slow-shared' | 'slow-mocks' | 'slow-pages' | 'slow-installs'
 
 export interface TestFile {
   /** From the repository's root, written with `/`. */

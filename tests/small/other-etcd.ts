@@ -7,8 +7,7 @@ import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, KeyValue, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 
 type Command =
-  | { readonly prefix: string }
-  | { readonly key: string; readonly expected: number; readonly value?: string | undefined }
+  { readonly prefix: string } | { readonly key: string; readonly expected: number; readonly value?: string | undefined }
 
 export function startMember({ raft, disk, network, clock, uniqueId }: Member): Store {
   const history: Change[] = []

@@ -39,9 +39,7 @@ export type WatchEvent<T> =
   | { readonly type: 'BOOKMARK'; readonly object: Stored<T> }
 
 export type PatchType =
-  | 'application/json-patch+json'
-  | 'application/merge-patch+json'
-  | 'application/strategic-merge-patch+json'
+  'application/json-patch+json' | 'application/merge-patch+json' | 'application/strategic-merge-patch+json'
 
 /**
  * Server-side apply. The patch is an object with `apiVersion`, `kind`, and all fields that its manager wants to own.

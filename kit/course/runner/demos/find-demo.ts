@@ -13,8 +13,7 @@ export interface DemoScript {
 
 /** A module is given by its path from the root. Its `situation` plays in the picture of the cluster. */
 export type DemoSource =
-  | { readonly script: DemoScript }
-  | { readonly module: string; readonly situation?: DemoScript | undefined }
+  { readonly script: DemoScript } | { readonly module: string; readonly situation?: DemoScript | undefined }
 
 /** Undefined if the step has none, as a teacher's own step may. */
 export function findDemo(root: string, lab: Lab, step: Step): DemoSource | undefined {

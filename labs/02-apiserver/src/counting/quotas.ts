@@ -18,8 +18,7 @@ import type { Amounts } from '#kit/counting/amounts.ts'
 
 /** The result of charging a quota: the new quota, or an error message for the user. */
 export type ChargeOutcome =
-  | { readonly fits: true; readonly quota: Stored<ResourceQuota> }
-  | { readonly fits: false; readonly why: string }
+  { readonly fits: true; readonly quota: Stored<ResourceQuota> } | { readonly fits: false; readonly why: string }
 
 /** Reads and updates the quotas of one namespace. */
 export interface QuotaStore {

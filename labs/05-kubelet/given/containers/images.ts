@@ -22,8 +22,7 @@ export interface ImageNews {
 }
 
 export type ImageResult =
-  | { readonly ready: true }
-  | { readonly ready: false; readonly waiting: WaitingReason; readonly retryAfterMs: number }
+  { readonly ready: true } | { readonly ready: false; readonly waiting: WaitingReason; readonly retryAfterMs: number }
 
 /** After a failed pull, the next look does not pull, but changes the reason to ImagePullBackOff. */
 const SHOW_BACKOFF_MS = 2000
