@@ -19,10 +19,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
+import { npmEnvironment } from '../install/run-npm.mjs'
 
 const run = promisify(execFile)
-const QUIET = ['--no-audit', '--no-fund', '--prefer-offline']
-const npm = (...args: string[]) => run('npm', [...args, ...QUIET], { cwd: root })
+const QUIET = ['--no-audit', '--no-fund', '--prefer-offline', '--ignore-scripts']
+const npm = (...args: string[]) => run('npm', [...args, ...QUIET], { cwd: root, env: npmEnvironment() })
 
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
@@ -37,7 +38,8 @@ let tarball: Tarball
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'package-'))
   const { stdout } = await npm('pack', '--json', '--pack-destination', folder)
-  tarball = (JSON.parse(stdout) as Tarball[])[0]!
+  // npm 12 prints an object with the package's name as its key, and earlier versions print an array.
+  tarball = Object.values<Tarball>(JSON.parse(stdout))[0]!
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -46,7 +48,8 @@ async function npm12(...args: string[]): Promise<unknown> {
   const node = `node-${process.platform}-${process.arch}`
   const tools = join(folder, 'npm-12')
   await npm('install', '--prefix', tools, `${node}@24`, 'npm@12')
-  const env = { ...process.env, PATH: `${join(tools, 'node_modules', node, 'bin')}${delimiter}${process.env.PATH}` }
+  const PATH = `${join(tools, 'node_modules', node, 'bin')}${delimiter}${process.env.PATH}`
+  const env = { ...npmEnvironment(), PATH }
   return run(join(tools, 'node_modules/.bin/npm'), [...args, ...QUIET], { cwd: folder, env })
 }
 

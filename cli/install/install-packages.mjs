@@ -5,7 +5,6 @@
  * Learners and teachers get only `dependencies`. The tools in `devDependencies` are about half of the whole size, so
  * they are added when a command needs them.
  */
-import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
@@ -13,6 +12,7 @@ import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
 import { createDraft, removeDrafts, withLock } from './install-drafts.mjs'
 import { hasDamagedProgram, isNeededHere, runsHere } from './native-packages.mjs'
+import { runNpm } from './run-npm.mjs'
 
 /**
  * @typedef {{ name?: string, version?: string, integrity?: string, resolved?: string, optional?: boolean,
@@ -24,7 +24,6 @@ import { hasDamagedProgram, isNeededHere, runsHere } from './native-packages.mjs
 /** npm's own record of what it has installed. */
 const RECORD = join('node_modules', '.package-lock.json')
 const PROGRAMS = join('node_modules', '.bin')
-const QUIET = ['--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
 const MAX_CAUSE_LINES = 6
 /** npm puts the registry that it is set up for in the place of this host. */
 const ANY_REGISTRY = 'registry.invalid'
@@ -45,7 +44,7 @@ export function installPackages(root, { needsTools = false, triesPrograms = fals
   const draft = createDraft(root)
   prepareDraft(root, draft, wanted)
   const withTools = needsTools || hasTools
-  const failure = runNpm(draft, wanted, withTools) ?? describeDropped(draft, withTools)
+  const failure = fillDraft(draft, wanted, withTools) ?? describeDropped(draft, withTools)
   if (failure === undefined) withLock(root, () => takeDraft(draft, root, needsTools, isDamaged))
   removeDrafts(root)
   if (failure === undefined) return
@@ -123,18 +122,11 @@ function prepareDraft(root, draft, wanted) {
  * Returns the cause if it fails.
  * @param {string} folder @param {Packages | undefined} wanted @param {boolean} withTools
  */
-function runNpm(folder, wanted, withTools) {
+function fillDraft(folder, wanted, withTools) {
   const tools = withTools ? '--include=dev' : '--omit=dev'
-  const way = wanted ? ['ci', `--replace-registry-host=${ANY_REGISTRY}`] : ['install', '--package-lock']
-  // No package needs its scripts: ssh2 would compile code for ten seconds that it can do without.
-  const install = [...way, tools, '--include=optional', '--ignore-scripts', ...QUIET]
+  const way = wanted ? ['ci', `--replace-registry-host=${ANY_REGISTRY}`] : ['install']
   const progress = showProgress(folder, wanted && !withTools ? withoutTools(wanted) : wanted)
-  const options = { cwd: folder, encoding: /** @type {const} */ ('utf8') }
-  // Other package managers set this variable to their own program.
-  const npm = process.env.npm_execpath ?? ''
-  const result = /^npm(-cli)?\.js$/.test(basename(npm))
-    ? spawnSync(process.execPath, [npm, ...install], options)
-    : spawnSync('npm', install, { ...options, shell: process.platform === 'win32' })
+  const result = runNpm(folder, [...way, tools])
   progress?.terminate()
   if (progress) console.error()
   if (result.status === 0) return undefined

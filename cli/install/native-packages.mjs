@@ -39,7 +39,7 @@ export function hasDamagedProgram(root) {
 }
 
 /** The script `ldd` belongs to the C library, and names it. An unknown library is the empty string. */
-function libcOfMachine() {
+export function libcOfMachine() {
   const script = existsSync('/usr/bin/ldd') ? readFileSync('/usr/bin/ldd', 'latin1') : ''
   if (script.includes('musl')) return 'musl'
   return script.includes('GNU C Library') ? 'glibc' : ''

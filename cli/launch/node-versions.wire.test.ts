@@ -14,6 +14,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { itWith } from '#testing/tools.ts'
+import { runNpm } from '../install/run-npm.mjs'
 
 const run = promisify(execFile)
 /** The program alone; the package `node` would fetch it with a script, which npm may not run. */
@@ -37,11 +38,10 @@ describe.each(sampledVersions)('Node %i', (version) => {
       env: { ...process.env, DOCKER_HOST: 'unix:///nobody.sock' },
     })
 
-  beforeAll(async () => {
+  beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), `${name}-`))
-    await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', `${program}@${version}`], {
-      cwd: folder,
-    })
+    const { status, stderr } = runNpm(folder, ['install', '--prefer-offline', `${program}@${version}`])
+    expect(status, stderr).toBe(0)
   })
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 

@@ -78,6 +78,21 @@ describe('the commands that take a new version', () => {
     expect(readFileSync(join(clone, 'news.md'), 'utf8')).toBe('More.\n')
   })
 
+  it('install missing packages as every command does, and change nothing if that fails', () => {
+    const fresh = join(folder, 'fresh')
+    git(folder, 'clone', '--quiet', kit, fresh)
+    const npm = join(folder, 'npm.js')
+    writeFileSync(npm, "console.error(process.argv.join(' '), process.env.npm_config_allow_scripts); process.exit(1)")
+    const { status, stderr } = spawnSync(process.execPath, ['cli/start.mjs', 'update'], {
+      cwd: fresh,
+      env: { ...env, npm_execpath: npm, npm_config_allow_scripts: 'sharp' },
+      encoding: 'utf8',
+    })
+    expect(stderr).toMatch(/--ignore-scripts .* undefined\n\nThe installation failed/)
+    expect(status).toBe(1)
+    expect(git(fresh, 'status', '--short')).toBe('')
+  })
+
   it('refuse a kit inside a larger repository, also if an old version fetches the updater', () => {
     const outer = join(folder, 'outer')
     const inner = join(outer, 'course', 'k8s')

@@ -11,6 +11,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 
 const NEEDED = ['oxc-parser', 'magic-string', 'tsx']
 /** Each version and each edition of the kit has at least one of them. */
@@ -18,21 +19,19 @@ const LABS = ['01-etcd-raft', '02-apiserver', '03-scheduler', '04-controllers', 
 const NOT_ITS_OWN = `The kit is not the top folder of this Git repository, so an update would overwrite other files. Nothing has changed.
 Clone the new version into a folder of its own, and take your work there with: npm run import OLD-FOLDER`
 
-process.exitCode = main(process.argv[2] ?? 'FETCH_HEAD')
+process.exitCode = await main(process.argv[2] ?? 'FETCH_HEAD')
 
 /**
  * @param {string} target
- * @returns {number}
+ * @returns {Promise<number>}
  */
-function main(target) {
+async function main(target) {
   const root = git(process.cwd(), ['rev-parse', '--show-toplevel'])
   if (!root) return fail('This is not a clone of Brain & Muscle. Go to its folder, then run the commands again.')
   if (!isKitAtTop(root)) return fail(NOT_ITS_OWN)
   const commit = git(root, ['rev-parse', '--verify', '--quiet', `${target}^{commit}`])
   if (!commit) return fail(`There is no commit ${target}. Run "git fetch origin main" first.`)
-  if (!install(root)) return fail('Installing the dependencies failed (see above). Nothing has changed.')
 
-  console.error('Merging your work into the new version ...')
   const version = join(root, '.lab', 'update', 'version')
   const index = join(root, '.lab', 'update', 'version-index')
   rmSync(version, { recursive: true, force: true })
@@ -43,7 +42,9 @@ function main(target) {
     git(root, ['checkout-index', '--all', '--force', '--prefix=.lab/update/version/'], env) !== undefined
   rmSync(index, { force: true })
   if (!written) return fail('The new version could not be written to .lab/update. Nothing has changed.')
+  await install(root, version)
 
+  console.error('Merging your work into the new version ...')
   const program = join(version, 'cli', 'update', 'main.ts')
   const args = ['--import', 'tsx', program, root, commit]
   const result = spawnSync(process.execPath, args, { cwd: version, stdio: 'inherit' })
@@ -73,19 +74,15 @@ function git(folder, args, env = process.env) {
 }
 
 /**
- * The packages that the update itself uses, as the learner's version has them.
+ * The packages that the update itself uses, as the learner's version has them. The new version's code installs them,
+ * because the old one may not work with today's npm. It ends this process if the installation fails.
  * @param {string} root
+ * @param {string} version the folder with the new version
  */
-function install(root) {
-  if (NEEDED.every((name) => existsSync(join(root, 'node_modules', name)))) return true
-  console.error('Installing dependencies (once) ...')
-  const windows = process.platform === 'win32'
-  const result = spawnSync('npm', ['ci', '--no-progress', '--loglevel=error'], {
-    cwd: root,
-    stdio: 'inherit',
-    shell: windows,
-  })
-  return result.status === 0
+async function install(root, version) {
+  if (NEEDED.every((name) => existsSync(join(root, 'node_modules', name)))) return
+  const { installPackages } = await import(pathToFileURL(join(version, 'cli', 'install', 'install-packages.mjs')).href)
+  installPackages(root)
 }
 
 /** @param {string} message */
