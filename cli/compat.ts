@@ -1,5 +1,5 @@
 /**
- * `npm run compat [-- --against FILE] [--only 19,35] [--verbose] [--json] [--mine LABS]`: compares the output of the real kubectl on
+ * `npm run compat -- [--against FILE] [--only 19,35] [--verbose] [--json] [--mine LABS]`: compares the output of the real kubectl on
  * our cluster with a recording from Kubernetes 1.32, or with the recording in FILE.
  *
  * FILE has a transcript in each line, as JSON: `command`, `stdin`, `exit` (a number, or "timeout" for a command that had to be stopped), `stdout` and

@@ -1,5 +1,5 @@
 /**
- * `npm run dashboard [-- --name demo] [--port 8080] [--kubeconfig path]`: shows a running cluster in the browser, live.
+ * `npm run dashboard -- [--name demo] [--port 8080] [--kubeconfig path]`: shows a running cluster in the browser, live.
  *
  * It prints an address that works only on this machine. Keep the address private: it contains a token that grants all
  * permissions of the kubeconfig. With --kubeconfig, it shows any other cluster. Ctrl-C ends it.

@@ -1,5 +1,5 @@
 /**
- * `npm run finale [-- --labs] [--name NAME]`: runs the shop with real containers, on the components that you have built.
+ * `npm run finale -- [--labs] [--name NAME]`: runs the shop with real containers, on the components that you have built.
  *
  * The cluster uses each of your components from the lessons that passes all tests of its chapter, and our versions of
  * the others. The manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a

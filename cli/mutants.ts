@@ -1,5 +1,5 @@
 /**
- * `npm run mutants [-- 3 | 3.2 | a name] [--json]`: checks that every known wrong solution fails its step's tests.
+ * `npm run mutants -- [3 | 3.2 | a name] [--json]`: checks that every known wrong solution fails its step's tests.
  *
  * For people who write steps; the slow tests run it, too.
  *

@@ -1,5 +1,5 @@
 /**
- * `npm run stubs [-- 3 4] [--check] [--force]`: updates everything that is generated from the solutions: the stubs of
+ * `npm run stubs -- [3 4] [--check] [--force]`: updates everything that is generated from the solutions: the stubs of
  * the labs, the code and figures in their guides, the hours in `lab.yaml`, and the tables of steps in
  * the pages for teachers. If package.json has a `homepage`, the README gets a link to it.
  *

@@ -33,6 +33,8 @@ const ENDLESS_COMMANDS = [
   'kubectl (port-forward|proxy|logs -f|get .*(--watch|-w))',
 ]
 const RUNS_UNTIL_CTRL_C = new RegExp(`^(${ENDLESS_COMMANDS.join('|')})( |$)`)
+/** `--silent` is meant for npm. */
+const FLAG_FOR_NPM = /\bnpm(\.cmd)? (run|start|test)( (?!-- )[^\s|;&]+)* (?!--silent)--?[a-z]/
 
 /** Each problem names its line. */
 export function pasteProblems(commands: string): string[] {
@@ -43,6 +45,11 @@ export function pasteProblems(commands: string): string[] {
     ([, name]): Rule => [new RegExp(`\\$\\{?${name}\\b`), 'zsh does not split a variable into words'],
   )
   return [...check(unquoted, [...OUTSIDE_QUOTES, ...splitting]), ...check(expanded, OUTSIDE_SINGLE_QUOTES)]
+}
+
+/** Whether a flag for the kit stands before the `--`, or without one. npm 12 refuses such a command. */
+export function givesFlagToNpm(command: string): boolean {
+  return FLAG_FOR_NPM.test(command.replace(QUOTED, '…'))
 }
 
 /** The commands that never end, and so keep the rest of their block from running. */

@@ -1,13 +1,14 @@
 /** The gate for pasting: the commands of all pages work as they stand, in bash and in the zsh of a Mac. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { helpOf } from '#cli/launch/help.mjs'
 import { readTranscript } from '#course/guides/transcript.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { packedFiles } from './packed-files.ts'
-import { blockingCommands, pasteProblems } from './paste-problems.ts'
+import { blockingCommands, givesFlagToNpm, pasteProblems } from './paste-problems.ts'
 
 const FENCED = /^ *```(\w*).*\n([\s\S]*?)^ *```$/gm
 const COMMAND_SPAN = /(?<=`)(?:kubectl|npm|npx|git|etcdctl|docker|curl) [^`]*(?=`)/g
@@ -41,6 +42,19 @@ it('reads blocks, transcripts and code spans', () => {
 
 it('shows no command that fails on a Mac', () => {
   expect(inAllPages((page) => commandsIn(page).flatMap(pasteProblems))).toEqual([])
+})
+
+it('shows no flag without the -- before it', () => {
+  const examples = ['npm run hint 3.3 --again', 'npm test -t a', 'npm start -- --small', 'npm run --silent lab | wc -l']
+  expect(examples.map(givesFlagToNpm)).toEqual([true, true, false, false])
+  expect(inAllPages((page) => commandsIn(page).filter(givesFlagToNpm))).toEqual([])
+})
+
+it('has no help text whose -- can be left out while a later flag stays', () => {
+  const commands = readdirSync(join(root, 'cli')).filter((name) => /\.(ts|mjs)$/.test(name))
+  const usages = commands.flatMap((name) => helpOf(join(root, 'cli', name)).match(/npm (run|start|test) .*/g) ?? [])
+  expect(usages).toContainEqual(expect.stringContaining('[-- --again]'))
+  expect(usages.filter((usage) => /\[-- [^[\]]*\] \[-/.test(usage))).toEqual([])
 })
 
 it.each(INCIDENTS)('shows no such command in the hints and the debrief of $id', (incident) => {

@@ -1,5 +1,5 @@
 /**
- * The part of `npm run stubs [-- 3] [--check] [--force]` that generates the learners' stubs.
+ * The part of `npm run stubs -- [3] [--check] [--force]` that generates the learners' stubs.
  *
  * `--check` changes nothing and says where disk and generated text differ.
  */
