@@ -63,3 +63,16 @@ jobs:
           --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
           --volume "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro"
           node:24-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $ARGUMENTS"
+  # Its result can change without a commit, so pull requests do not run it.
+  newest:
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event_name == 'schedule' && github.event.repository.has_pages)
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/newest
