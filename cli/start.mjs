@@ -93,7 +93,6 @@ const isPackage = basename(dirname(root)) === 'node_modules'
 const renamesCommands = isPackage || isWindowsShell()
 if (renamesCommands) await import('./shell/name-commands.mjs')
 checkNode()
-const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
 if (['', 'help', '--help', '-h'].includes(command)) {
   const hasWaysIn = !isPackage && existsSync(join(root, 'labs', TO_LAB.folder, 'lab.yaml'))
   console.log(listCommands(presentCommands(), isPackage, hasWaysIn))
@@ -126,10 +125,18 @@ else {
   const needsTools = FOR_MAINTAINERS.includes(command)
   if (!isPackage) installPackages(root, { needsTools, triesPrograms: command === 'doctor' })
   // Only now: it makes its folder, and an empty node_modules would look like an earlier installation.
-  if (!isPackage) Reflect.get(modules, 'enableCompileCache')?.(compiledCode)
+  if (!isPackage) keepCompiledCode()
   useDockerContext()
   if (kind === 'cluster') await runInOwnProcess()
   else await runHere()
+}
+
+/** From version 22 on, Node can reuse the code that it has compiled in earlier runs. */
+function keepCompiledCode() {
+  const folder = join(root, 'node_modules', '.cache', 'compiled')
+  Reflect.get(modules, 'enableCompileCache')?.(folder)
+  // For the threads and the processes that the command starts.
+  process.env.NODE_COMPILE_CACHE = folder
 }
 
 function wantsHelp() {
@@ -267,7 +274,7 @@ async function runInOwnProcess() {
     [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? fileOf(command), ...args],
     {
       stdio: 'inherit',
-      env: { ...process.env, LAB_MINE: mine, ...(!isPackage && { NODE_COMPILE_CACHE: compiledCode }) },
+      env: { ...process.env, LAB_MINE: mine },
     },
   )
   // The terminal sends Ctrl-C to the child as well: wait until it has cleaned up.

@@ -21,7 +21,9 @@ let own
 /** For all that this process imports from now on. @param {string} [mine] the learner's labs, such as "3" or "1,4" */
 export async function registerHook(mine) {
   if (!isRegistered) {
+    const runFolder = testRunFolder()
     // The types are those of Node 20.
+    if (runFolder) Reflect.get(modules, 'enableCompileCache')?.(join(runFolder, 'code'))
     if (RUNS_IN_THIS_THREAD) Reflect.get(modules, 'registerHooks')({ resolve, load })
     else modules.register(import.meta.url)
     isRegistered = true

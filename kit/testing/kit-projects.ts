@@ -102,6 +102,8 @@ export function withKitTests(
       NODE_EXTRA_CA_CERTS: '',
       // kubectl and esbuild are written in Go. They end so soon that it does not pay to collect their garbage often.
       GOGC: '400',
+      // A command that a test starts must set this up itself, as it does for a learner.
+      NODE_COMPILE_CACHE: '',
     },
   }
   // With `extends: true`, Vitest would load this configuration, and so read all test files, again for each project.
