@@ -11,7 +11,10 @@ const LATE_OPTIMIZATION_BY_VERSION: Readonly<Record<number, readonly string[]>> 
 }
 const LATE_OPTIMIZATION = LATE_OPTIMIZATION_BY_VERSION[Number.parseInt(process.versions.node, 10)] ?? []
 
-export const SHORT_RUN_FLAGS: readonly string[] = ['--min-semi-space-size=32', ...LATE_OPTIMIZATION]
+/** In megabytes. With more room for new objects, most of them are garbage before the collector would have to move them. */
+const LARGE_NURSERY = ['--min-semi-space-size=64', '--max-semi-space-size=64']
+
+export const SHORT_RUN_FLAGS: readonly string[] = [...LARGE_NURSERY, ...LATE_OPTIMIZATION]
 
 /**
  * Lets V8 optimize only functions that have run for long, in all threads of this process. Each new thread starts more
