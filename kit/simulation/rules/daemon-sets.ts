@@ -49,7 +49,7 @@ export const daemonsStayAvailable: WriteRule<Pod> = {
     if (evidence.faults.mayMissOwnWrites(write.by)) return EXCUSED
     const judge = (view: View) => {
       const pod = view.versionOf(write.before!)
-      const set = view.controllerOf<DaemonSet>(pod, 'DaemonSet')
+      const set = view.writerOf<DaemonSet>(pod, write, 'DaemonSet')
       return pod && set ? wrongDeletion(set, pod, view) : IMPOSSIBLE
     }
     // An old pod that is not ready is replaced at once, so its deletion does not count.

@@ -41,9 +41,7 @@ export const replicaCount: WriteRule<Pod> = {
     if (evidence.faults.mayMissOwnWrites(write.by)) return EXCUSED
     const judge = (view: View) => {
       const pod = write.before ? view.versionOf(write.before) : objectOf(write)
-      // One decision can adopt an orphan and delete it. Then the pod has no controller in the writer's view.
-      const owned = pod && controllerOf(pod) ? pod : objectOf(write)
-      const set = view.controllerOf<ReplicaSet>(owned, KINDS[write.controller!]!)
+      const set = view.writerOf<ReplicaSet>(pod, write, KINDS[write.controller!]!)
       if (!pod || !set) return IMPOSSIBLE
       if (set.metadata.deletionTimestamp) return `${nameOf(set)} is being deleted, and still changed its pods`
       const others = podsToCount(set, view).filter((other) => other !== pod)

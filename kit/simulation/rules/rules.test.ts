@@ -386,6 +386,28 @@ it('a ReplicaSet may adopt an orphan and delete it in one decision, if it had a 
   expect(await rulesBrokenBy(withReplicas(2), [])).toEqual(['replica-count'])
 })
 
+it.each([
+  ['DaemonSet', 'daemonset', { template: {} }, 'daemons-stay-available'],
+  ['StatefulSet', 'statefulset', { replicas: 1 }, 'ordered-pods'],
+])(
+  'a %s may adopt an orphan and delete it in one decision, if it had a pod of its own',
+  async (kind, by, spec, rule) => {
+    const withOwnPod = (hasOwnPod: boolean) => (cluster: Script) => {
+      cluster.node()
+      const set = cluster.create(kind, 'web', { spec })
+      const own = cluster.runningPod('web-0', hasOwnPod ? ownedBy(set) : {})
+      const orphan = cluster.runningPod('web-1')
+      cluster.create('ConfigMap', 'later')
+      cluster.betweenWritesMs = 5
+      cluster.delete(own)
+      const metadata = { ...orphan.metadata, ...ownedBy(set) }
+      cluster.delete(cluster.update(orphan, { metadata }, manager(by)), manager(by))
+    }
+    expect(await rulesBrokenBy(withOwnPod(true), [])).toEqual([])
+    expect(await rulesBrokenBy(withOwnPod(false), [])).toEqual([rule])
+  },
+)
+
 it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
   const constraint = { maxSkew: 1, topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }
   const spread = { topologySpreadConstraints: [constraint] }

@@ -56,7 +56,7 @@ export const orderedPods: WriteRule<Pod> = {
   check: (write, evidence) =>
     judgeByViews(write, evidence, (view) => {
       const pod = write.before ? view.versionOf(write.before) : write.after
-      const set = view.controllerOf<StatefulSet>(pod, 'StatefulSet')
+      const set = view.writerOf<StatefulSet>(pod, write, 'StatefulSet')
       if (!pod || !set) return IMPOSSIBLE
       if (set.spec?.podManagementPolicy === 'Parallel') return undefined
       const others = view.controlledBy<Pod>(set, 'Pod').filter(({ metadata }) => metadata.name !== write.name)
@@ -97,7 +97,7 @@ export const updateStrategy: WriteRule<Pod> = {
   check: (write, evidence) =>
     judgeByViews(write, evidence, (view) => {
       const pod = view.versionOf(write.before!)
-      const set = view.controllerOf<StatefulSet>(pod, 'StatefulSet')
+      const set = view.writerOf<StatefulSet>(pod, write, 'StatefulSet')
       if (!pod || !set) return IMPOSSIBLE
       const ordinals = ordinalsOf(set)
       if (!isActive(pod) || !ordinals.includes(ordinalOf(pod))) return undefined

@@ -62,6 +62,14 @@ export class View {
     return owner?.kind === kind ? this.get<T>(owner) : undefined
   }
 
+  /**
+   * The controller that has written this pod. One decision can adopt an orphan and delete it. Then the pod has no
+   * controller in the writer's view, and only the write names it.
+   */
+  writerOf<T>(pod: Stored<ApiObject> | undefined, write: Write, kind: string): Stored<T> | undefined {
+    return this.controllerOf<T>(pod && controllerOf(pod) ? pod : objectOf(write), kind)
+  }
+
   controlledBy<T>(owner: Stored<ApiObject>, kind: string): Stored<T>[] {
     const objects = this.list<ApiObject>(kind)
     return objects.filter((object) => controllerOf(object)?.uid === owner.metadata.uid) as Stored<T>[]
