@@ -4,9 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { startStatefulSetController } from '#controllers/given/stateful-set/controller.ts'
+import { PROVISIONER } from '#controllers/given/volumes/claims.ts'
 import { startVolumeBinder } from '#controllers/given/volumes/controller.ts'
+import { startEphemeralVolumeController } from '#controllers/given/volumes/ephemeral.ts'
 import { startClaimProtection, startVolumeProtection } from '#controllers/given/volumes/protection.ts'
-import { startLocalFolderProvisioner } from '#controllers/given/volumes/provisioner.ts'
+import { LOCAL_FOLDER, startLocalFolderProvisioner } from '#controllers/given/volumes/provisioner.ts'
 import type { ApiObject, CoreEvent, PersistentVolume, PersistentVolumeClaim, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ResourceName } from '#kit/contracts/controllers.ts'
@@ -40,6 +42,7 @@ beforeEach(async () => {
     'kube-controller-manager': managerOf({
       statefulset: startStatefulSetController,
       volumebinder: startVolumeBinder,
+      ephemeral: startEphemeralVolumeController,
       claimprotection: startClaimProtection,
       volumeprotection: startVolumeProtection,
       provisioner: (context) => startLocalFolderProvisioner(context, folder),
@@ -248,4 +251,30 @@ it('a volume is released if its claim is deleted before the claim has named the 
   await remove('persistentVolumeClaims', 'c')
   await pass(2)
   expect(phase()).toBe('Released')
+})
+
+it("a pod gets the claim for its ephemeral volume as soon as its predecessor's claim is gone", async () => {
+  await create('persistentVolumeClaims', { metadata: { name: 'web-data' }, spec })
+  const volumes = [{ name: 'data', ephemeral: { volumeClaimTemplate: { spec } } }]
+  const containers = [{ name: 'c', image: 'i:1' }]
+  // It gets no node, so it does not keep the claim.
+  const pod = await create('pods', { metadata: { name: 'web' }, spec: { containers, volumes, schedulerName: 'none' } })
+  await pass(2)
+  await remove('persistentVolumeClaims', 'web-data')
+  await pass(2)
+  const { metadata } = get<PersistentVolumeClaim>('persistentVolumeClaims', 'web-data')
+  expect(metadata.ownerReferences).toMatchObject([{ uid: pod.metadata.uid }])
+})
+
+it('a claim that waits for the provisioner gets its volume when its storage class is back', async () => {
+  const provisioner = LOCAL_FOLDER
+  const annotations = { [PROVISIONER]: provisioner }
+  await create('persistentVolumeClaims', {
+    metadata: { name: 'c', annotations },
+    spec: { ...spec, storageClassName: 'own' },
+  })
+  await pass(2)
+  await cluster.client.create(resources.storageClasses, { metadata: { name: 'own' }, provisioner })
+  await pass(2)
+  expect(get<PersistentVolumeClaim>('persistentVolumeClaims', 'c').status?.phase).toBe('Bound')
 })

@@ -28,6 +28,13 @@ export function startEphemeralVolumeController(context: ControllerContext): Cont
     if (type === 'added' && object.spec?.volumes?.some(({ ephemeral }) => ephemeral))
       controller.loop.enqueue(objectKey(object))
   })
+  // A pod can have the name of a deleted one. It gets its claim only after the claim of that pod is gone.
+  claims.subscribe(({ type, object: { metadata } }) => {
+    if (type !== 'deleted') return
+    for (const pod of pods.byIndex('byNamespace', metadata.namespace ?? '')) {
+      if (claimNames(pod).includes(metadata.name)) controller.loop.enqueue(objectKey(pod))
+    }
+  })
   return controller
 }
 

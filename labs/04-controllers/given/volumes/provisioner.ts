@@ -55,9 +55,15 @@ export function startLocalFolderProvisioner(
     const served = volumes.get(volumeNameOf(claim))
     return served ? enlarge(claim, served) : storageClass && provision(claim, storageClass, directory)
   })
+  const enqueueIfOurs = (claim: Stored<PersistentVolumeClaim>) => {
+    if (claim.metadata.annotations?.[PROVISIONER] === LOCAL_FOLDER) controller.loop.enqueue(objectKey(claim))
+  }
   claims.subscribe(({ type, object }) => {
-    const isOurs = object.metadata.annotations?.[PROVISIONER] === LOCAL_FOLDER
-    if (type !== 'deleted' && isOurs) controller.loop.enqueue(objectKey(object))
+    if (type !== 'deleted') enqueueIfOurs(object)
+  })
+  classes.subscribe(({ type }) => {
+    if (type !== 'added') return
+    for (const claim of claims.list()) if (!claim.spec?.volumeName) enqueueIfOurs(claim)
   })
   volumes.subscribe(({ type, object }) => {
     if (type !== 'deleted' && isReclaimable(object)) controller.loop.enqueue(objectKey(object))
