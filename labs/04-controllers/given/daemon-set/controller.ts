@@ -4,7 +4,7 @@ import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Node, objectKey, type Stored } from '#kit/api/objects.ts'
 import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
-import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedWrites, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { PodFailureBackoff } from '../job/backoff.ts'
 import { nodeOfPod } from './pods.ts'
 import { reconcileDaemonSet } from './reconcile.ts'
@@ -38,7 +38,7 @@ export function startDaemonSetController(context: ControllerContext): Controller
     for (const daemonSet of daemonSets.list()) enqueue(objectKey(daemonSet))
   }
 
-  observeExpectedPods(expectations, 'DaemonSet', daemonSets, pods)
+  observeExpectedWrites(expectations, 'DaemonSet', daemonSets, pods)
   daemonSets.subscribe(({ object }) => enqueue(objectKey(object)))
   nodes.subscribe((delta) => {
     if (delta.type !== 'updated' || !isDeepStrictEqual(placeOf(delta.previous), placeOf(delta.object))) enqueueAll()

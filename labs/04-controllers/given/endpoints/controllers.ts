@@ -17,7 +17,7 @@ import {
 } from '#kit/api/objects.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
-import { requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedWrites, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { MANAGED_BY, OUR_NAME, reconcileEndpointSlices, reconcileEndpoints, SERVICE_NAME } from './reconcile.ts'
 import { TriggerTimes } from './trigger-times.ts'
 
@@ -34,7 +34,6 @@ export function startEndpointSliceController(context: ControllerContext): Contro
   const controller = createController(context, 'endpointslice-controller', needs, async (key, executor) => {
     const service = services.get(key)
     if (!service) {
-      expectations.forget(key)
       triggers.forget(key)
       return undefined
     }
@@ -69,13 +68,12 @@ export function startEndpointSliceController(context: ControllerContext): Contro
     return { actions: [], requeueAfterMs: requeueWhileExpecting(expectations.met(key, context.clock.now())) }
   })
 
+  observeExpectedWrites(expectations, 'Service', services, slices)
   followServices(context, controller.loop.enqueue)
-  slices.subscribe(({ type, object }) => {
+  slices.subscribe(({ object }) => {
     const service = object.metadata.labels?.[SERVICE_NAME]
     if (!service || object.metadata.labels?.[MANAGED_BY] !== OUR_NAME) return
-    const key = `${object.metadata.namespace}/${service}`
-    if (type === 'added') expectations.creationSeen(key)
-    controller.loop.enqueue(key)
+    controller.loop.enqueue(`${object.metadata.namespace}/${service}`)
   })
   nodes.subscribe((delta) => {
     const before = delta.type === 'updated' ? zoneOf(delta.previous) : undefined

@@ -3,7 +3,7 @@
  * again before its cache shows them. Given.
  */
 import type { Expectations } from '#controllers/replicaset/expectations.ts'
-import { controllerOf, objectKey, type Pod } from '#kit/api/objects.ts'
+import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Action, AnyObject, Write } from '#kit/contracts/controllers.ts'
 import { ownerKey } from './concerned-owners.ts'
@@ -41,25 +41,25 @@ export async function performExpecting(
 
 /**
  * Tells the expectations what the informers see. Their key is a name, and a new owner can have the name of a deleted
- * one. The new owner must neither wait for the pods of its predecessor, nor take them for the pods that it waits for.
+ * one. The new owner must neither wait for the objects of its predecessor, nor take them for those that it waits for.
  *
  * Source: kubernetes `pkg/controller/replicaset/replica_set.go` (deleteRS, addPod, resolveControllerRef).
  */
-export function observeExpectedPods<Owner extends AnyObject>(
+export function observeExpectedWrites<Owner extends AnyObject, Owned extends AnyObject>(
   expectations: Expectations,
   kind: string,
   owners: Informer<Owner>,
-  pods: Informer<Pod>,
+  owned: Informer<Owned>,
 ): void {
   owners.subscribe(({ type, object }) => {
     if (type === 'deleted') expectations.forget(objectKey(object))
   })
-  pods.subscribe(({ type, object: pod }) => {
-    const key = ownerKey(pod, kind)
+  owned.subscribe(({ type, object }) => {
+    const key = ownerKey(object, kind)
     if (!key) return
-    const isOfPresentOwner = owners.get(key)?.metadata.uid === controllerOf(pod)?.uid
+    const isOfPresentOwner = owners.get(key)?.metadata.uid === controllerOf(object)?.uid
     if (type === 'added' && isOfPresentOwner) expectations.creationSeen(key)
-    if (type === 'deleted' || pod.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(pod))
+    if (type === 'deleted' || object.metadata.deletionTimestamp) expectations.deletionSeen(key, objectKey(object))
   })
 }
 

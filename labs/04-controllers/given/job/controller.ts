@@ -3,7 +3,7 @@ import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Job, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import { otherConcernedOwners } from '../framework/concerned-owners.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
-import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedWrites, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import { isFinished } from '../pods.ts'
 import { PodFailureBackoff } from './backoff.ts'
 import { isTracked } from './pods.ts'
@@ -44,7 +44,7 @@ export function startJobController(context: ControllerContext): Controller {
   })
   const { enqueue, enqueueAfter } = controller.loop
 
-  observeExpectedPods(expectations, 'Job', jobs, pods)
+  observeExpectedWrites(expectations, 'Job', jobs, pods)
   jobs.subscribe((delta) => {
     const isNewWish = delta.type !== 'updated' || generation(delta.previous) !== generation(delta.object)
     if (isNewWish) enqueue(objectKey(delta.object))

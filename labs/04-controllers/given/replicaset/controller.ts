@@ -13,7 +13,7 @@ import type { Action } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import type { Executor } from '../framework/executor.ts'
-import { observeExpectedPods, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
+import { observeExpectedWrites, performExpecting, requeueWhileExpecting } from '../framework/expected-writes.ts'
 import type { Informer } from '../framework/informer.ts'
 import { isActive } from '../pods.ts'
 import type { Replicator, ReplicatorResource } from './replicator.ts'
@@ -80,7 +80,7 @@ export function startReplicaSetController(
     }
   }
 
-  observeExpectedPods(expectations, kind, owners, pods)
+  observeExpectedWrites(expectations, kind, owners, pods)
   owners.subscribe(({ object }) => controller.loop.enqueue(objectKey(object)))
   pods.subscribe((delta) => {
     const pod = delta.object
