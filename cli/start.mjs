@@ -25,7 +25,7 @@ const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '..')
 
 /**
- * `vitest`: the command runs tests in this process. `cluster`: it runs in a process of its own, which imports the
+ * `vitest`: the command runs tests in this process. `cluster`: it may need a process of its own, which imports the
  * labs that `--mine` asks for. `bare`: it is plain JavaScript that needs no packages.
  * @type {Record<string, 'plain' | 'vitest' | 'cluster' | 'bare'>}
  */
@@ -77,6 +77,8 @@ const COMPILED_SUBCOMMANDS = [
   'load',
   'restore',
 ]
+/** These subcommands of `cluster` may run until a signal ends them. */
+const UNTIL_CTRL_C = ['logs', 'open']
 /** They need labs to work on, which the installed package does not have. */
 const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */
@@ -127,7 +129,7 @@ else {
   // Only now: it makes its folder, and an empty node_modules would look like an earlier installation.
   if (!isPackage) keepCompiledCode()
   useDockerContext()
-  if (kind === 'cluster') await runInOwnProcess()
+  if (kind === 'cluster') await runClusterCommand()
   else await runHere()
 }
 
@@ -264,9 +266,17 @@ function isUsageError(error) {
   )
 }
 
-async function runInOwnProcess() {
-  const mine = learnersLabs()
+/** A compiled subcommand of `cluster` imports no lab and ends soon, so a second Node would only cost time. */
+async function runClusterCommand() {
   const compiled = await compiledFile()
+  if (!compiled || command !== 'cluster' || UNTIL_CTRL_C.includes(args[0] ?? '')) return runInOwnProcess(compiled)
+  process.argv = [process.execPath, compiled, ...args]
+  await import(pathToFileURL(compiled).href)
+}
+
+/** @param {string | undefined} compiled */
+function runInOwnProcess(compiled) {
+  const mine = learnersLabs()
   const hooks = compiled ? [] : [import.meta.resolve('#loading/register.mjs')]
   if (renamesCommands) hooks.push(pathToFileURL(join(here, 'shell', 'name-commands.mjs')).href)
   const child = spawn(
