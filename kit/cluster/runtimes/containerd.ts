@@ -17,6 +17,7 @@ export const containerd: RuntimeRecipe = {
     writeFileSync(file, configuration(files, network))
     return ['containerd', '--config', file]
   },
+  loadsSeveralImages: true,
   loadCommand({ socket }, archive) {
     return ['ctr', '--address', socket, '--namespace', 'k8s.io', 'images', 'import', archive]
   },

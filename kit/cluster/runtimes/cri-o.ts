@@ -21,7 +21,9 @@ export const criO: RuntimeRecipe = {
     writeFileSync(registries, `unqualified-search-registries = ["${DEFAULT_REGISTRY}"]\n`)
     return ['crio', '--config', file, '--config-dir', '', '--registries-conf', registries]
   },
-  loadCommand({ dataFolder, runFolder }, archive, image) {
+  // skopeo cannot read the layers that several images in one archive share.
+  loadsSeveralImages: false,
+  loadCommand({ dataFolder, runFolder }, archive, [image]) {
     const storage = `containers-storage:[overlay@${join(dataFolder, 'root')}+${join(runFolder, 'state')}]`
     return ['skopeo', 'copy', `docker-archive:${archive}`, `${storage}${image}`]
   },

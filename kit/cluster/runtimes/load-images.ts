@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type Dockerode from 'dockerode'
 import type { ImageService } from '#kit/contracts/cri.ts'
+import { listed } from '#kit/counted.ts'
 import { PRODUCTION_RELEASE, SHOP_RELEASES, shopImage } from '../../examples/shop/releases.ts'
 import { readJsonFile, writeJsonFile } from '../data/cluster-directory.ts'
 import { runProgram } from '../images/host-program.ts'
@@ -22,38 +23,55 @@ export interface NodeImages {
 }
 
 /**
- * A runtime keeps its images between starts. So an image is loaded only if it is missing, or if the engine has a newer
- * one. Each has an archive of its own, because skopeo cannot read the layers that several images in one archive share.
+ * A runtime keeps its images between starts. So an archive is loaded only if one of its images is missing, or if the
+ * engine has a newer one. All images but the first contain Node, so one archive is much smaller than one for each.
  */
 export async function loadImages(
   docker: Dockerode,
   recipe: RuntimeRecipe,
   nodes: readonly NodeImages[],
 ): Promise<void> {
-  for (const image of IMAGES) {
-    const { Id: id } = await docker.getImage(image).inspect()
+  for (const images of recipe.loadsSeveralImages ? [IMAGES] : IMAGES.map((image) => [image])) {
+    const ids: Record<string, string> = {}
+    for (const image of images) ids[image] = (await docker.getImage(image).inspect()).Id
     const outdated: RuntimeFiles[] = []
-    for (const { files, runtime } of nodes) {
-      if (loadedIds(files)[image] !== id || !(await runtime.imageStatus(image))) outdated.push(files)
-    }
+    for (const node of nodes) if (!(await hasImages(node, ids))) outdated.push(node.files)
     if (!outdated[0]) continue
     const archive = join(outdated[0].dataFolder, 'image.tar')
     try {
-      await pipeline(await docker.getImage(image).get(), createWriteStream(archive))
-      await Promise.all(outdated.map((files) => loadArchive(recipe, files, archive, image)))
-      for (const files of outdated) writeJsonFile(recordOf(files), { ...loadedIds(files), [image]: id })
+      await pipeline(await saveImages(docker, images), createWriteStream(archive))
+      await Promise.all(outdated.map((files) => loadArchive(recipe, files, archive, images)))
+      for (const files of outdated) writeJsonFile(recordOf(files), { ...loadedIds(files), ...ids })
     } finally {
       await rm(archive, { force: true })
     }
   }
 }
 
-async function loadArchive(recipe: RuntimeRecipe, files: RuntimeFiles, archive: string, image: string): Promise<void> {
-  const command = recipe.loadCommand(files, archive, image)
+/** @param ids that the images have at the engine, by name */
+async function hasImages({ files, runtime }: NodeImages, ids: Readonly<Record<string, string>>): Promise<boolean> {
+  for (const [image, id] of Object.entries(ids)) {
+    if (loadedIds(files)[image] !== id || !(await runtime.imageStatus(image))) return false
+  }
+  return true
+}
+
+/** As `docker save`. The types of the client lack this method. */
+function saveImages(docker: Dockerode, names: readonly string[]): Promise<NodeJS.ReadableStream> {
+  return Reflect.get(docker, 'getImages').call(docker, { names })
+}
+
+async function loadArchive(
+  recipe: RuntimeRecipe,
+  files: RuntimeFiles,
+  archive: string,
+  images: readonly string[],
+): Promise<void> {
+  const command = recipe.loadCommand(files, archive, images)
   const { ok, stderr } = await runProgram('nsenter', inNamespaces(files, command), {}, LOAD_TIMEOUT_MS)
   if (ok) return
   throw new Error(
-    `${command[0]} could not load ${image} into ${files.dataFolder}: ${stderr.trim()}\n` +
+    `${command[0]} could not load ${listed(images)} into ${files.dataFolder}: ${stderr.trim()}\n` +
       'That folder needs free space, and a file system that overlayfs can write to, such as ext4.',
   )
 }

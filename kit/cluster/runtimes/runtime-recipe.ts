@@ -11,8 +11,10 @@ export interface RuntimeRecipe {
   readonly fixedFolders: readonly string[]
   /** Writes the configuration, and returns the command that runs the runtime with it. */
   configure(files: RuntimeFiles, network: PodNetwork): string[]
-  /** The command that loads this image from an archive of `docker save`. */
-  loadCommand(files: RuntimeFiles, archive: string, image: string): string[]
+  /** Whether `loadCommand` can read an archive with several images, which has the layers that they share only once. */
+  readonly loadsSeveralImages: boolean
+  /** The command that loads these images from an archive of `docker save`. */
+  loadCommand(files: RuntimeFiles, archive: string, images: readonly string[]): string[]
 }
 
 export interface PodNetwork {
