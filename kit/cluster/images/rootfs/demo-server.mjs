@@ -1,7 +1,11 @@
 // The default command of brain-and-muscle/demo:1: it answers every HTTP request with its host name. That is the name of the pod, so you see
 // which pod has answered.
-import { createServer } from 'node:http'
+import { createRequire } from 'node:module'
 import { hostname } from 'node:os'
+
+// An `import` of this module would also load the client of `fetch`, and that slows down each start.
+/** @type {typeof import('node:http')} */
+const { createServer } = createRequire(import.meta.url)('node:http')
 
 const port = Number(process.env.PORT ?? 8080)
 

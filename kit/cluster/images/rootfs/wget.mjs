@@ -1,10 +1,14 @@
 #!/usr/bin/node
 // The part of wget that people use to ask a Service for something: wget -qO- -T 2 http://10.96.5.1/
 import { createWriteStream } from 'node:fs'
-import { get as httpGet } from 'node:http'
 import { get as httpsGet } from 'node:https'
+import { createRequire } from 'node:module'
 import { basename } from 'node:path'
 import { parseArgs } from 'node:util'
+
+// An `import` of this module would also load the client of `fetch`, and that slows down each start.
+/** @type {typeof import('node:http')} */
+const { get: httpGet } = createRequire(import.meta.url)('node:http')
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -1,7 +1,11 @@
 // The program of the images brain-and-muscle/shop. Browsers get the page, /who says which pod has answered, and curl gets a line.
 import { existsSync, readFileSync } from 'node:fs'
-import { createServer } from 'node:http'
+import { createRequire } from 'node:module'
 import { hostname } from 'node:os'
+
+// An `import` of this module would also load the client of `fetch`, and that slows down each start.
+/** @type {typeof import('node:http')} */
+const { createServer } = createRequire(import.meta.url)('node:http')
 
 // When a pod is deleted, the nodes still send it new connections until their rules have changed.
 const DRAIN_MS = 5_000
