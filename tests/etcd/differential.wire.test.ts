@@ -2,7 +2,6 @@
  * The same requests to our member and to a real etcd must give equal answers, including all fields and error messages.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { afterAll, beforeAll, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'

@@ -4,7 +4,6 @@
  * All endpoints are URLs. With these, etcdctl 3.4 sends some commands with an `:authority` that HTTP/2 does not allow, and a member must accept it.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { get } from 'node:https'

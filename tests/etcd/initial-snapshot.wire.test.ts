@@ -2,7 +2,6 @@
  * A new cluster with the data of another one: from a snapshot that etcdctl has saved from a real etcd, or from ours.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

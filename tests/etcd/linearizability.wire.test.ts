@@ -4,7 +4,6 @@
  * This test has a few faults. `npm run soak -- etcd-processes` has as many as you want.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { beforeAll, describe, expect } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'

@@ -2,7 +2,6 @@
  * Members are added and removed with the real etcdctl, while clients write. All members are real processes.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'

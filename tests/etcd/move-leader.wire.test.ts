@@ -2,7 +2,6 @@
  * Transfer of leadership: by an operator with the real etcdctl, and by a leader before it stops.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

@@ -2,7 +2,6 @@
  * Pre-vote and check-quorum in real processes: the leader and the term after members have been away.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect } from 'vitest'

@@ -2,7 +2,6 @@
  * Snapshots with real processes: old ones are deleted, a member that was down gets the missing data, and a restart restores everything.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'

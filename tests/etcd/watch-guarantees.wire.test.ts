@@ -2,7 +2,6 @@
  * Etcd's guarantees for watches, while members are killed, paused and partitioned.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { beforeAll, describe, expect } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'

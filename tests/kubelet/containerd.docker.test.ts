@@ -2,7 +2,6 @@
  * containerd, through the Container Runtime Interface: it passes the suite of all runtimes, and a kubelet runs pods with it.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

@@ -2,7 +2,6 @@
  * Real pods that attack the host through their volumes, or read files of others.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

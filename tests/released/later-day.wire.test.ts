@@ -2,7 +2,6 @@
  * The certificates of the first release expire on 18 December 2027. Its clusters must still start after that day.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'

@@ -2,7 +2,6 @@
  * The engine runs on this machine here, so the tests can see what it has done to files that the kubelet could not.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

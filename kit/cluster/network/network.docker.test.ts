@@ -2,7 +2,6 @@
  * The cluster's network with real containers and no cluster: two nodes, three pods, one Service written by hand.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { createServer, type Server } from 'node:http'
 import Dockerode from 'dockerode'

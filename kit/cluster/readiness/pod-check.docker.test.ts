@@ -2,7 +2,6 @@
  * The check of pods on an engine of its own, which each test breaks in another way.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

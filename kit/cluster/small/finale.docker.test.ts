@@ -2,7 +2,6 @@
  * `npm run finale`, as a learner who has finished nothing uses it.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -3,7 +3,6 @@
  * rules.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

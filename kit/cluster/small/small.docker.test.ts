@@ -2,7 +2,6 @@
  * `npm start -- --small`: real kubectl, real containers behind a Service, and SIGKILL for every process.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { readFileSync, renameSync } from 'node:fs'

@@ -2,7 +2,6 @@
  * A cluster with `--cloud`. The tests build on each other.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import Dockerode from 'dockerode'
 import { afterAll, expect, it } from 'vitest'

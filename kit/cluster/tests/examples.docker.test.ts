@@ -2,14 +2,13 @@
  * Each example in kit/examples does what its first lines promise. (cluster.docker.test.ts has hello.yaml.)
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createTestCluster } from '#tests/testing/test-cluster.ts'
 
-const { up, down, kubectl, forget } = createTestCluster(`examples-${process.pid}`)
+const { up, down, kubectl, forget } = createTestCluster(`examples-${process.pid}`, () => ['--etcd-members', '1'])
 
 const apply = (example: string) => kubectl('apply', '-f', `kit/examples/${example}.yaml`)
 const linesOf = async (selector: string) => (await kubectl('logs', '-l', selector, '--tail=-1')).split('\n')

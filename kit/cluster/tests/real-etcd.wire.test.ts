@@ -2,7 +2,6 @@
  * The same cluster with a real etcd behind its API server. Pods only pretend: what is tried here is storage.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'

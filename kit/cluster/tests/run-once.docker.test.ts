@@ -2,7 +2,6 @@
  * The pod of a Job runs once, however its container is lost. Each run adds a line to a file in a volume.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -3,7 +3,7 @@
  * runtime build on each other.
  *
  * @module-tag slow
- * @module-tag own-process
+ * @module-tag early
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -42,7 +42,8 @@ function checksOf(firstRuntime: RuntimeName): void {
   const ask = (pod: string, address: string) => inPod(pod, `wget -T 5 -qO- http://${address}`)
   const askFromHere = async (url: string) => (await fetch(url, { signal: AbortSignal.timeout(5000) })).text()
   const nodeIp = (node: string) => field(`node/${node}`, '.status.addresses[0].address')
-  const isReady = (node: string) => field(`node/${node}`, '.status.conditions[?(@.type=="Ready")].status')
+  const untilReady = (node: string, status: string) =>
+    kubectl('wait', `node/${node}`, `--for=condition=Ready=${status}`, `--timeout=${WITHIN_MS}ms`)
   const restartsOf = (pod: string) => field(`pod/${pod}`, '.status.containerStatuses[0].restartCount')
 
   beforeAll(async () => {
@@ -66,6 +67,8 @@ function checksOf(firstRuntime: RuntimeName): void {
     await soon(async () => expect(await ask('client', 'shop')).toMatch(/shop/i))
     await inPod('client', 'nc -w 5 kubernetes.default 443')
     expect(await kubectl('logs', 'deployment/hello')).toContain('listens on port 8080')
+    // Later tests start all pods several times, and ask none of these.
+    await kubectl('delete', 'deployment/shop', '--wait=false')
   })
 
   it('serves node ports, load balancers, host ports and the network of the node', async () => {
@@ -104,6 +107,7 @@ function checksOf(firstRuntime: RuntimeName): void {
     // A node port hides the client's address. It answers only without the policy, which shows that it was not dead.
     await kubectl('delete', 'networkpolicies', '--all')
     for (const way of ways) await soon(async () => expect(await way()).toContain('guarded-'))
+    await kubectl('delete', 'daemonset/guarded', '--wait=false')
   })
 
   it('gives a pod its volumes', async () => {
@@ -133,13 +137,13 @@ function checksOf(firstRuntime: RuntimeName): void {
   it('brings a node and its pods back after docker stop and docker start', async () => {
     const container = new Dockerode().getContainer(nodeContainerName(name, 'node-2'))
     await container.stop()
-    await soon(async () => expect(await isReady('node-2')).not.toBe('True'))
+    await untilReady('node-2', 'Unknown')
     await soon(async () => {
       const nodes = await field('endpoints/hello', '.subsets[*].addresses[*].nodeName')
       expect(new Set(nodes.split(' '))).toEqual(new Set(['node-1']))
     })
     await container.start()
-    await soon(async () => expect(await isReady('node-2')).toBe('True'))
+    await untilReady('node-2', 'True')
     await soon(async () => expect(await ask('on-node', await field('service/hello', '.spec.clusterIP'))).toBeTruthy())
   })
 

@@ -2,7 +2,6 @@
  * A cluster on labs in which nothing is written: the solutions stand in, and it says so.
  *
  * @module-tag slow
- * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
 import { rmSync } from 'node:fs'
