@@ -27,7 +27,9 @@ const PORTS = `${SCHEDULER}/filters/ports.ts`
 const QUEUE = `${SCHEDULER}/queue.ts`
 const CLAIMS = 'labs/04-controllers/src/claims.ts'
 const CONTROLLERS = 'kube-controller-manager'
-const FORGETS_OWN_PODS = `const orphans = candidates.filter(
+/** In the cluster, each call also sleeps. Otherwise, there would be thousands of pods by the time that the tests fail. */
+const FORGETS_OWN_PODS = `if (process.env.CLUSTER_SUPERVISED) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 30)
+  const orphans = candidates.filter(
     (each) => !controllerOf(each) && matchesLabelSelector(selector, each.metadata.labels),
   )
   return { claimed: orphans, adopt: orphans, release: [] }`
