@@ -9,6 +9,7 @@ import type { Node, Pod, PodDisruptionBudget, ResourceQuota } from '#kit/api/obj
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { startListWatch } from '#kit/client/list-watch.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { silentLog } from '#kit/contracts/log.ts'
@@ -138,22 +139,24 @@ describeWith(['kubectl'], 'quotas and disruption budgets', () => {
     await server.kubectl.output('uncordon node-2')
 
     let fewest = 3
-    const watched = setInterval(async () => {
-      const { items } = await server.client.list<Pod>(resources.pods, { namespace: 'steady' })
-      const healthy = items.filter(
-        ({ metadata, status }) => !metadata.deletionTimestamp && status?.phase === 'Running',
-      ).length
-      fewest = Math.min(fewest, healthy)
-    }, 5)
+    const count = () => {
+      const healthy = pods
+        .list()
+        .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.phase === 'Running')
+      fewest = Math.min(fewest, healthy.length)
+    }
+    const handlers = { updated: count, deleted: count }
+    const pods = startListWatch<Pod>({ client: server.client, resource: resources.pods, namespace: 'steady', handlers })
+    await pods.synced
     const drained = await server.kubectl(
       'drain node-1 --ignore-daemonsets --force --timeout=120s --pod-selector=app=web',
     )
-    clearInterval(watched)
+    pods.stop()
     expect(drained.stderr + drained.stdout).toContain('node/node-1 drained')
     expect(drained.stderr).toContain(
       "(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.",
     )
-    expect(fewest, 'healthy pods at the worst moment').toBeGreaterThanOrEqual(2)
+    expect(fewest, 'healthy pods at the worst moment').toBe(2)
     await server.kubectl.output('uncordon node-1')
   })
 
