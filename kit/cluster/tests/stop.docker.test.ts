@@ -2,6 +2,7 @@
  * A cluster with real pods leaves nothing behind: not when its window is closed, and not in its data.
  *
  * @module-tag slow
+ * @module-tag own-process
  */
 import { execFileSync } from 'node:child_process'
 import { chownSync, existsSync, rmSync, statSync } from 'node:fs'
