@@ -144,7 +144,7 @@ function describeDropped(draft, withTools) {
 function droppedPackages(folder, withTools) {
   const all = wantedPackages(folder) ?? {}
   return Object.entries(withTools ? all : withoutTools(all))
-    .filter(([path, entry]) => isNeededHere(entry) && !existsSync(join(folder, path, 'package.json')))
+    .filter(([path, entry]) => isNeededHere(path, entry) && !existsSync(join(folder, path, 'package.json')))
     .map(([path]) => path)
 }
 
@@ -211,7 +211,7 @@ function areAllPresent(root, packages) {
 function hasAll(installed, wanted) {
   return Object.entries(wanted).every(
     ([path, entry]) =>
-      path === '' || installed[path]?.version === entry.version || (entry.optional && !isNeededHere(entry)),
+      path === '' || installed[path]?.version === entry.version || (entry.optional && !isNeededHere(path, entry)),
   )
 }
 

@@ -20,6 +20,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { writeFiles } from '#tests/testing/small-repository.ts'
 import { isSupported } from '../launch/node-version.mjs'
+import { libcOfMachine } from './native-packages.mjs'
 
 const WANTED = { '': { dependencies: {} }, 'node_modules/@some/tool': { version: '2.0.0', integrity: 'sha512-' } }
 const READ_LOCK = `import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -123,6 +124,19 @@ it('a native package whose download has broken off is named, and installed by th
   expect(install('online')).toMatchObject({ status: 0 })
   expect(has('node_modules/binding')).toBe(true)
   expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
+})
+
+it('the program for another C library is not missed, even if the lock file does not name its library', () => {
+  const [other, own] = libcOfMachine() === 'musl' ? ['gnu', 'musl'] : ['musl', 'gnu']
+  const entry = { version: '1.0.0', optional: true, os: [process.platform], cpu: [process.arch] }
+  have(WANTED)
+  const installWithout = (suffix: string) => {
+    const packages = { ...WANTED, [`node_modules/binding-linux-x64-${suffix}`]: entry }
+    writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+    return install('offline').status
+  }
+  expect(installWithout(other)).toBe(0)
+  if (libcOfMachine()) expect(installWithout(own)).toBe(1)
 })
 
 it('doctor installs the packages again if a program among them does not run', () => {

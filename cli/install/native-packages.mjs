@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 
 /** @typedef {{ os?: string[], cpu?: string[], libc?: string[] }} Platforms */
 
@@ -20,9 +20,9 @@ export function runsHere({ os, cpu }) {
   return allows(process.platform, os) && allows(process.arch, cpu)
 }
 
-/** @param {Platforms} platforms */
-export function isNeededHere(platforms) {
-  const { os, cpu, libc } = platforms
+/** @param {string} path of the package @param {Platforms} platforms */
+export function isNeededHere(path, platforms) {
+  const { os, cpu, libc = libcInName(path) } = platforms
   if (!os || !cpu || !runsHere(platforms)) return false
   return libc === undefined || libc.includes(libcOfMachine())
 }
@@ -36,6 +36,12 @@ export function hasDamagedProgram(root) {
   const code = probes.map(([, statement]) => statement).join(';')
   const { status, error } = spawnSync(process.execPath, ['--input-type=module', '-e', code], { cwd: root })
   return !error && status !== 0
+}
+
+/** npm 10 leaves `libc` out of a lock file that it writes. @param {string} path */
+function libcInName(path) {
+  if (/-linux-.*-musl/.test(basename(path))) return ['musl']
+  return /-linux-.*-gnu/.test(basename(path)) ? ['glibc'] : undefined
 }
 
 /** The script `ldd` belongs to the C library, and names it. An unknown library is the empty string. */
