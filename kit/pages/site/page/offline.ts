@@ -9,7 +9,7 @@ import { readRecords } from '../../saved-work/page/saved-lessons.ts'
 import { hasRunSteps } from '../../saved-work/page/saved-work.ts'
 import { onStorageChange } from '../../saved-work/page/storage.ts'
 
-const SIZE = 'about 16 MB'
+const SIZE = 'about 18 MB'
 const OFFER = `Keep this site for offline use (${SIZE})`
 
 export function offerOfflineCopy(): void {
