@@ -1,5 +1,6 @@
 /** Node's global variables that a browser lacks. */
 import { Buffer } from 'buffer'
+import { useQuickTexts } from './quick-texts.ts'
 import { setImmediate } from './set-immediate.ts'
 
 const process = {
@@ -13,4 +14,5 @@ const process = {
   nextTick: (run: (...values: unknown[]) => void, ...values: unknown[]) => queueMicrotask(() => run(...values)),
 }
 
+useQuickTexts(Buffer)
 Object.assign(globalThis, { Buffer, global: globalThis, process, setImmediate })
