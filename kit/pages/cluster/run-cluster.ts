@@ -1,12 +1,12 @@
 /** The program of a Worker: a cluster that runs what somebody has written, and the solutions for the rest. */
 
 import type { Host } from '../linker/program.ts'
-import { defineOwnFile } from '../workers/own-files.ts'
+import { compileOwnFile } from '../workers/own-files.ts'
 import type { ClusterSign, ClusterToRun } from './messages.ts'
 import type { CreateScenario } from './scenario.ts'
 
 export async function run(options: ClusterToRun, host: Host): Promise<void> {
-  for (const [path, text] of Object.entries(options.files)) defineOwnFile(path, text, host)
+  for (const [path, text] of Object.entries(options.files)) host.define(path, compileOwnFile(path, text))
   // Only now: the components must find these files.
   const { serveCluster } = await import('./serve-cluster.ts')
   const { scenario } = options

@@ -3,7 +3,7 @@ import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import { type DemoModule, type PlayedDemo, recordDemo } from '#course/runner/demos/record-demo.ts'
 import type { scriptDemo } from '#course/runner/demos/script-demo.ts'
 import type { Host } from '../linker/program.ts'
-import { defineOwnFile, type OwnFiles } from '../workers/own-files.ts'
+import { compileOwnFile, type OwnFiles } from '../workers/own-files.ts'
 
 export interface DemoToRun {
   readonly source: DemoSource
@@ -13,16 +13,17 @@ export interface DemoToRun {
 }
 
 export async function run({ source, manifests, files }: DemoToRun, host: Host): Promise<PlayedDemo> {
-  for (const [path, text] of Object.entries(files)) {
-    try {
-      defineOwnFile(path, text, host)
-    } catch {
-      // This file may belong to another step. It throws only if the demo imports it.
-      host.define(path, `throw new SyntaxError(${JSON.stringify(`${path} has a syntax error.`)})`)
-    }
-  }
+  for (const [path, text] of Object.entries(files)) host.define(path, () => compileFile(path, text))
   if ('module' in source) return recordDemo((await host.load(source.module)) as DemoModule)
   // It needs the whole cluster, which a page loads only for such a demo.
   const module = (await host.load('kit/course/runner/demos/script-demo.ts')) as { scriptDemo: typeof scriptDemo }
   return recordDemo({ demo: module.scriptDemo(source.script, manifests) })
+}
+
+function compileFile(path: string, text: string): string {
+  try {
+    return compileOwnFile(path, text)
+  } catch {
+    return `throw new SyntaxError(${JSON.stringify(`${path} has a syntax error.`)})`
+  }
 }

@@ -34,7 +34,7 @@ import { withWatchedLoops } from '#loading/watch-loops.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import type { Host } from '../linker/program.ts'
 import { mayPause } from '../workers/may-pause.ts'
-import { defineOwnFile, type OwnFiles } from '../workers/own-files.ts'
+import { compileOwnFile, type OwnFiles } from '../workers/own-files.ts'
 import { type JudgedTest, judgeTest, type NamedTest } from './judge-test.ts'
 import { runTests, WIDTH } from './run-tests.ts'
 
@@ -232,19 +232,20 @@ function runTrial({ lab, step, files }: StepToRun, tests: readonly string[], { t
   return runTests(lab, { ...step, tests }, { isChosen: (title) => titles?.includes(title) ?? true }, host)
 }
 
+/** A step imports few of the lab's files, so each is compiled only when it is needed. */
 function defineFiles(files: OwnFiles, replaced: Trial['texts'], host: Host): void {
   for (const [path, text] of Object.entries(files)) {
-    defineFile(path, replaced.get(path) ?? withWatchedLoops(path, text), host)
+    host.define(path, () => compileFile(path, replaced.get(path) ?? withWatchedLoops(path, text)))
   }
 }
 
 /** A file that is no TypeScript throws in the line of its error. As in the terminal, only steps that import it fail. */
-function defineFile(path: string, text: string, host: Host): void {
+function compileFile(path: string, text: string): string {
   try {
-    defineOwnFile(path, withCallRecords(text), host)
+    return compileOwnFile(path, withCallRecords(text))
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number } }
     const words = JSON.stringify(message.replace('Error transforming ', ''))
-    host.define(path, `${'\n'.repeat((loc?.line ?? 1) - 1)}throw new SyntaxError(${words})`)
+    return `${'\n'.repeat((loc?.line ?? 1) - 1)}throw new SyntaxError(${words})`
   }
 }

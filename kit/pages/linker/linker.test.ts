@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { compileModule } from '#loading/compile-module.ts'
 import { createLinker } from './linker.ts'
 
 it('takes written files in the place of solutions, and solutions for those that are missing', async () => {
@@ -24,4 +25,26 @@ it('says where a missing helper file belongs, and how to bring it into the page'
   const linker = createLinker(new Map([['package.json', '{"imports": {}}']]), {})
   linker.define('labs/1/src/sum.ts', "require('./util.ts')")
   await expect(linker.load('labs/1/src/sum.ts')).rejects.toThrow('labs/1/src/util.ts. If it is a helper file, open')
+})
+
+it('compiles a file only when it is needed, and only once', async () => {
+  const linker = createLinker(new Map([['package.json', '{"imports": {}}']]), {})
+  const compiled: string[] = []
+  for (const name of ['sum', 'other']) {
+    linker.define(`labs/1/src/${name}.ts`, () => `exports.count = ${compiled.push(name)}`)
+  }
+  expect(await linker.load('labs/1/src/sum.ts')).toEqual({ count: 1 })
+  expect(linker.read('labs/1/src/sum.ts')).toBe('exports.count = 1')
+  expect(compiled).toEqual(['sum'])
+})
+
+it('runs a large package only when one of its exports is used', async () => {
+  const source = "import { load } from 'js-yaml'\nexport const parse = () => load()"
+  const texts = {
+    'package.json': '{"imports": {}}',
+    'js-yaml': "throw new Error('The package runs.')",
+    'kit/yaml.ts': compileModule(source, 'kit/yaml.ts'),
+  }
+  const { parse } = (await createLinker(new Map(Object.entries(texts)), {}).load('kit/yaml.ts')) as { parse(): void }
+  expect(parse).toThrow('The package runs.')
 })

@@ -7,6 +7,7 @@ import { withEnding } from '#loading/import-endings.ts'
 import { type ImportPatterns, resolveImport } from '#loading/resolve-import.ts'
 import { whoseFile } from '#loading/whose-file.ts'
 import { evaluate } from './evaluate.ts'
+import type { ModuleCode } from './program.ts'
 
 /** Modules are known by their paths from the root, which error stacks show in this folder. */
 export const ROOT = '/kit-in-page'
@@ -19,6 +20,9 @@ export function standInFor(module: string): string {
   return `${STAND_INS}${module.slice('node:'.length).replaceAll('/', '-')}.ts`
 }
 
+/** These packages take long to load, and many programs import them but never call them. */
+const LOADED_WHEN_USED = new Set(['@babel/parser', 'js-yaml', 're2js', 'sucrase', 'unbash'])
+
 type Loaded = { exports: unknown }
 
 /**
@@ -27,7 +31,7 @@ type Loaded = { exports: unknown }
  * files that are missing there.
  */
 export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly<Record<string, string>>) {
-  const code = new Map(texts)
+  const code = new Map<string, ModuleCode>(texts)
   const { imports } = JSON.parse(texts.get('package.json')!) as { imports: ImportPatterns }
   const loaded = new Map<string, Loaded>()
 
@@ -40,10 +44,18 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
     const specifier = withEnding(written, (each) => code.has(placeExactly(each, importer)))
     return placeExactly(specifier, importer)
   }
+  const read = (path: string): string | undefined => {
+    const found = code.get(path)
+    if (typeof found !== 'function') return found
+    const text = found()
+    code.set(path, text)
+    return text
+  }
+  const importModule = (path: string) => (LOADED_WHEN_USED.has(path) ? loadWhenUsed(() => load(path)) : load(path))
   const load = (path: string): unknown => {
     const known = loaded.get(path)
     if (known) return known.exports
-    const text = code.get(path)
+    const text = read(path)
     if (text === undefined) return absent(path)
     const module: Loaded = { exports: {} }
     loaded.set(path, module)
@@ -52,7 +64,7 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
     const body = `(function (require, module, exports, $meta) {${text}\n})`
     try {
       const run = compile(body, url, path)
-      run((specifier: string) => load(place(specifier, path)), module, module.exports, { url })
+      run((specifier: string) => importModule(place(specifier, path)), module, module.exports, { url })
     } catch (error) {
       loaded.delete(path)
       throw error
@@ -61,7 +73,7 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
   }
   return {
     /** Puts a text in the place of a module, or adds one. */
-    define(path: string, text: string) {
+    define(path: string, text: ModuleCode) {
       code.set(path, text)
       loaded.delete(path)
     },
@@ -69,9 +81,14 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
     unload(isMeant: (path: string) => boolean) {
       for (const path of loaded.keys()) if (isMeant(path)) loaded.delete(path)
     },
-    read: (path: string) => code.get(path),
+    read,
     load: async (path: string) => load(path),
   }
+}
+
+/** An import itself only asks for `__esModule`. */
+function loadWhenUsed(load: () => unknown): unknown {
+  return new Proxy({}, { get: (_, name) => name === '__esModule' || Reflect.get(load() as object, name) })
 }
 
 function compile(body: string, url: string, path: string) {

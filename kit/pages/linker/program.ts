@@ -22,9 +22,12 @@ export type WorkerAnswer =
   | { readonly question: number; readonly answer: unknown }
   | { readonly question: number; readonly refusal: string }
 
+/** The compiled text of a module, or a function that compiles it when the module is first needed. */
+export type ModuleCode = string | (() => string)
+
 /** What a program can do in the page. */
 export interface Host {
-  define(path: string, code: string): void
+  define(path: string, code: ModuleCode): void
   unload(isMeant: (path: string) => boolean): void
   /** The compiled text of a module, if the page has it. */
   read(path: string): string | undefined
