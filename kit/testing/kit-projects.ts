@@ -66,7 +66,13 @@ const PROJECTS: Readonly<Record<ProjectName, ProjectConfig>> = {
   slow: { ...LOADED_BY_NODE, ...SLOW },
   'slow-shared': { ...LOADED_BY_NODE, ...SLOW, isolate: false },
   'slow-mocks': SLOW,
-  'slow-pages': { ...LOADED_BY_NODE, ...AFTER_DOCKER, isolate: false },
+  'slow-pages': {
+    ...LOADED_BY_NODE,
+    ...AFTER_DOCKER,
+    isolate: false,
+    // Each look at a page passes through three processes.
+    expect: { poll: { interval: 100 } },
+  },
   'slow-installs': {
     ...LOADED_BY_NODE,
     ...AFTER_DOCKER,

@@ -26,11 +26,18 @@ const LEAN_CHROMIUM = [
 /** Without a graphics card, the CPU draws each frame. */
 const LEAN_FIREFOX = { 'layout.frame_rate': 15, 'dom.ipc.processPrelaunch.enabled': false }
 
-/** @param profile a folder that the browser may fill */
+/**
+ * The browser reports no requests, because that takes a part of each page's load. A test that listens to them needs the
+ * option `networkEnabled`.
+ *
+ * @param profile a folder that the browser may fill
+ */
 export async function openBrowser(profile: string, options: LaunchOptions = {}): Promise<OpenBrowser> {
   // Chromium does not start its sandbox as root.
   const isRoot = process.getuid?.() === 0
   const browser = await puppeteer.launch({
+    networkEnabled: false,
+    issuesEnabled: false,
     ...options,
     timeout: 0,
     protocolTimeout: 0,

@@ -34,7 +34,9 @@ describeWith(['chromium'], 'the page of an incident', () => {
 
   const textIn = (selector: string) => page.$eval(selector, (element) => element.textContent)
   const waitForText = (selector: string, words: string) =>
-    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(words)})`)
+    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(words)})`, {
+      polling: 100,
+    })
   async function run(line: string): Promise<void> {
     await page.focus('#terminal textarea')
     await page.keyboard.type(`${line}\n`)

@@ -153,7 +153,7 @@ describeWith(['chromium'], 'the page in a browser', () => {
     directory = await mkdtemp(join(tmpdir(), 'trace-page-'))
     const path = join(directory, 'run.html')
     writeTracePage(trace, path)
-    ;({ browser, page, problems } = await openBrowser(join(directory, 'profile')))
+    ;({ browser, page, problems } = await openBrowser(join(directory, 'profile'), { networkEnabled: true }))
     page.on('request', (request) => {
       if (!request.url().startsWith('file:')) problems.push(`asks for ${request.url()}`)
     })
