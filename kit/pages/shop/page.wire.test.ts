@@ -20,6 +20,7 @@ import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#tests/testing/built-site.ts'
 import { editorIn } from '#tests/testing/editor-in-browser.ts'
+import { ENDLESS_LOOP, withSkippedSilence } from '#tests/testing/endless-loop.ts'
 
 const scheduler = readChapters(root)[0]!
 const stub = generateStubTree(root, scheduler.lab).files.get('small-scheduler.ts')
@@ -29,7 +30,7 @@ const BIND = "await bind(pod, 'node-1')"
 let folder: string
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'shop-'))
-  writeFiles(join(folder, 'site'), await builtSite())
+  writeFiles(join(folder, 'site'), withSkippedSilence(await builtSite()))
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -93,7 +94,7 @@ for (const [name, tools, open] of sampledBrowsers) {
     if (name !== 'Chromium') return
 
     it('outlives a scheduler that never comes back, names it, and offers ours', async () => {
-      await shop.open('shop-open', schedulerAfter('scheduler-2').replace(BIND, 'for (;;) {}'))
+      await shop.open('shop-open', schedulerAfter('scheduler-2').replace(BIND, ENDLESS_LOOP))
       await shop.waitForText('#notice', /with your scheduler, .* a loop that never waits/)
       await tab.click('#use-ours')
       await shop.command('kubectl apply -f shop.yaml')
