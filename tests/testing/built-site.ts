@@ -4,16 +4,28 @@ import { join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { replaceFile } from '#loading/cache.mjs'
+import { testRunFolder } from '#loading/test-run-folder.mjs'
 import type { SiteFiles } from '#pages/site/site-files.ts'
 
 export async function builtSite(): Promise<SiteFiles> {
-  const folder = process.env.TEST_RUN_FOLDER
+  const folder = testRunFolder()
   if (!folder) return build()
   const file = join(folder, 'site')
   if (existsSync(file)) return deserialize(readFileSync(file)) as SiteFiles
   const files = await build()
   replaceFile(file, serialize(files))
   return files
+}
+
+/**
+ * The same site, but its offline copy has no other pages than these. A browser needs seconds to copy all pages, and one
+ * test of the book does that.
+ */
+export function withOfflinePages(files: SiteFiles, pages: readonly string[]): Map<string, string | Buffer> {
+  const worker = String(files.get('service-worker.js'))
+  const all = /^const DIGESTS = (.*)/.exec(worker)![1]!
+  const kept = Object.entries(JSON.parse(all)).filter(([name]) => !name.endsWith('.html') || pages.includes(name))
+  return new Map(files).set('service-worker.js', worker.replace(all, JSON.stringify(Object.fromEntries(kept))))
 }
 
 async function build(): Promise<SiteFiles> {

@@ -5,6 +5,9 @@ import { expect } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Tab } from '#testing/tab.ts'
 
+/** The editor works without these files of the site. With them, each page needs seconds more once it checks types. */
+export const COMPILER_FILES = ['language-service.js', 'package-types.js']
+
 export function editorIn(tab: Tab) {
   /** Empty if there is no such element. */
   const text = (selector: string) =>

@@ -15,6 +15,8 @@ export interface OpenSite {
   readonly downloads: string
   /** @param name `lab-3.2.html` */
   open(name: string): Promise<unknown>
+  /** Leaves the open page, which may still save something, and then clears `localStorage`. */
+  clearStorage(): Promise<void>
   close(): Promise<void>
 }
 
@@ -29,11 +31,17 @@ export async function openSite(files: SiteFiles, options: LaunchOptions = {}): P
     ...options,
     downloadBehavior: { policy: 'allow', downloadPath: downloads },
   })
+  const open = (name: string) => page.goto(`${pathToFileURL(folder).href}/${name}`)
   return {
     page,
     problems,
     downloads,
-    open: (name) => page.goto(`${pathToFileURL(folder).href}/${name}`),
+    open,
+    async clearStorage() {
+      // No other file of the site opens so quickly.
+      await open('icon.svg')
+      await page.evaluate('localStorage.clear()')
+    },
     async close() {
       await browser.close()
       rmSync(folder, { recursive: true, force: true })

@@ -46,9 +46,8 @@ describeWith(['chromium'], 'the book', () => {
   })
   afterAll(() => site?.close())
   beforeEach(async () => {
+    await site.clearStorage()
     await page.setViewport(LAPTOP)
-    await open('glossary.html')
-    await page.evaluate('localStorage.clear()')
   })
   afterEach(() => expect(site.problems).toEqual([]))
 
@@ -290,29 +289,28 @@ describeWith(['chromium'], 'the book', () => {
     ['kubelete', /kubelet/],
     ['schedular', /scheduler/],
   ])('finds "%s"', async (query, first) => {
+    await open('glossary.html')
     await page.click('#query')
     await page.keyboard.sendCharacter(query)
     await page.waitForSelector('#found a')
     expect(await page.$eval('#found a', (link) => link.textContent)).toMatch(first)
   })
 
-  it.each([PRINT_PAGE, 'lab-4.3.html'])('cuts off no code and no figure in %s', async (name) => {
-    const cutOff = (selector: string) =>
-      page.$$eval(selector, (all) =>
-        all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent.slice(0, 80)),
-      )
-    await open(name)
-    expect(await cutOff('html, article pre, figure')).toEqual([])
-    await page.setViewport(PHONE)
-    expect(await cutOff('html, article pre:not(.aligned), figure')).toEqual([])
-  })
-
-  it('breaks no word in the cell of a table', async () => {
-    await open(PRINT_PAGE)
-    expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
-    await page.setViewport(PHONE)
-    expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
-  })
+  it.each([PRINT_PAGE, 'lab-4.3.html'])(
+    'cuts off no code or figure in %s, and breaks no word in a cell',
+    async (name) => {
+      const cutOff = (selector: string) =>
+        page.$$eval(selector, (all) =>
+          all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent.slice(0, 80)),
+        )
+      await open(name)
+      expect(await cutOff('html, article pre, figure')).toEqual([])
+      expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
+      await page.setViewport(PHONE)
+      expect(await cutOff('html, article pre:not(.aligned), figure')).toEqual([])
+      expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
+    },
+  )
 
   it.each([PRINT_PAGE, 'lab-4.3.html'])(
     'prints %s from dark colours, with its answers and no controls',
@@ -323,7 +321,11 @@ describeWith(['chromium'], 'the book', () => {
       await page.click('#colours')
       expect(await textColour()).not.toBe(onLightPage)
       await page.emulateMediaType('print')
-      onTestFinished(() => page.emulateMediaType())
+      onTestFinished(async () => {
+        // First, so that the long page is not laid out again.
+        await site.clearStorage()
+        await page.emulateMediaType()
+      })
       expect(await textColour()).toBe(onLightPage)
       expect(await countVisible('nav, input, button:not([data-does])')).toBe(0)
       expect(await countVisible('article figure')).toBe((await page.$$('article figure')).length)

@@ -30,7 +30,9 @@ describeWith(['chromium'], 'a page', () => {
   const setMotion = (value: string) => page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value }])
   const textOf = (selector: string) => page.$eval(selector, (element) => element.textContent)
   const waitForText = (selector: string, words: string) =>
-    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(words)})`)
+    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(words)})`, {
+      polling: 100,
+    })
   const press = (label: string) => page.locator(`#explanation button::-p-text(${label})`).click()
   const type = async (text: string) => {
     await page.focus('#terminal textarea')
@@ -97,15 +99,20 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#side .verdicts .rejected b')).toBe(failed)
   })
 
-  it.each(['C', 'с'])('interrupts with Ctrl and the key of C, also if that types %s', async (key) => {
+  it('interrupts with Ctrl and the key of C, also if that types a capital or a Cyrillic letter', async () => {
     await openCluster()
-    await type('kubectl get pods --watch\n')
-    await waitForText('#terminal .output', 'READY')
-    const event = JSON.stringify({ key, code: 'KeyC', ctrlKey: true })
-    await page.evaluate(
-      `document.querySelector('#terminal textarea').dispatchEvent(new KeyboardEvent('keydown', ${event}))`,
-    )
-    await page.waitForSelector('#terminal:not(.busy) .output[translate=no]')
+    for (const [key, kind, heading] of [
+      ['C', 'pods', 'READY'],
+      ['с', 'nodes', 'ROLES'],
+    ] as const) {
+      await type(`kubectl get ${kind} --watch\n`)
+      await waitForText('#terminal .output', heading)
+      const event = JSON.stringify({ key, code: 'KeyC', ctrlKey: true })
+      await page.evaluate(
+        `document.querySelector('#terminal textarea').dispatchEvent(new KeyboardEvent('keydown', ${event}))`,
+      )
+      await page.waitForSelector('#terminal:not(.busy) .output[translate=no]')
+    }
   })
 
   it('keeps the cluster and the history over a reload, until the reader asks for a new cluster', async () => {
@@ -268,7 +275,7 @@ describeWith(['chromium'], 'a page', () => {
   /** Starts the cluster with one changed file. */
   const startWith = async (lab: string, file: string, change: (solution: string) => string) => {
     const text = change(readFileSync(join(repositoryRoot, 'solutions', lab, file), 'utf8'))
-    await site.open('glossary.html')
+    await site.clearStorage()
     await page.evaluate(
       `localStorage.setItem('kit.file.labs/${lab}/src/${file}', ${JSON.stringify(JSON.stringify({ text, stub: '' }))})`,
     )

@@ -7,12 +7,12 @@
  * @module-tag early
  */
 
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'puppeteer-core'
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -23,7 +23,7 @@ import { sample } from '#testing/sampling.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#tests/testing/built-site.ts'
-import { editorIn, solutionText } from '#tests/testing/editor-in-browser.ts'
+import { COMPILER_FILES, editorIn, solutionText } from '#tests/testing/editor-in-browser.ts'
 import { ELECTION } from '#tests/testing/step-1-1.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 
@@ -134,6 +134,14 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.hover(selector)
   }
 
+  /** For a test that is not about types. Its page then cannot check them any more. */
+  function hideCompiler(): void {
+    for (const name of COMPILER_FILES) {
+      renameSync(join(folder, 'site', name), join(folder, name))
+      onTestFinished(() => renameSync(join(folder, name), join(folder, 'site', name)))
+    }
+  }
+
   it('has guide, editor and results in view at 1280 × 720', async () => {
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(720)
     for (const selector of ['article h1', '.code-frame', '#run', '.report']) {
@@ -216,6 +224,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('finds the part at fault by trials, and offers its hint after a reload, too', async () => {
+    hideCompiler()
     const path = 'labs/03-scheduler/src/queue.ts'
     const text = JSON.stringify(solutionText('03-scheduler/queue.ts').replace("why === 'error'", 'false'))
     await page.evaluate(
@@ -230,7 +239,6 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.reload()
     await editor.waitForText('#hint', 'for SchedulingQueue.retryLater')
     await page.evaluate(`localStorage.removeItem('kit.file.${path}')`)
-    await page.goto(addressOf('lab-3.4.html'))
   })
 
   it.each([
@@ -239,6 +247,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   ])(
     'names a function of a draft with several mistakes (site with solutions: %s)',
     async (hasSolutions, report, name) => {
+      hideCompiler()
       const path = 'labs/03-scheduler/src/queue.ts'
       const draft = solutionText('03-scheduler/queue.ts')
         .replace('this.#wakeDue(nowMs)', '')
@@ -252,7 +261,6 @@ describeWith(['chromium'], 'the screen of a step', () => {
       await editor.waitForText('.report', report)
       await editor.waitForText('#hint', `for SchedulingQueue.${name}`)
       await page.evaluate(`localStorage.removeItem('kit.file.${path}')`)
-      await page.goto(addressOf('lab-3.4.html'))
     },
   )
 
@@ -275,7 +283,6 @@ describeWith(['chromium'], 'the screen of a step', () => {
     expect(await editor.run()).toMatch(/^Step 3.7 passes/)
     expect(await editor.text('.report')).toContain(named)
     await page.evaluate(`localStorage.clear(); void Object.assign(localStorage, ${before})`)
-    await page.goto(addressOf('lab-3.4.html'))
   })
 
   it('plays the demo and the commands for its cluster, and marks what the written code decides', async () => {
@@ -285,7 +292,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
       const saved = `JSON.stringify({ text: ${text}, stub: kitLab.stubs['${path}'] })`
       await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
     }
-    await page.reload()
+    await page.goto(addressOf('lab-3.4.html'))
     await page.waitForSelector('.cm-content')
     await page.click('[data-does="run"]')
     await editor.waitForText('#demo figure.run', 'runs only on nodes that are meant for it')
@@ -334,6 +341,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('gives the hints of the part that is next, or of the one that fails', async () => {
+    hideCompiler()
     await page.evaluate('localStorage.clear()')
     await page.goto(addressOf('lab-3.1.html'))
     await page.locator('[role="tab"]::-p-text(Hints)').click()
@@ -360,6 +368,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   }
 
   it("says where to begin after a helper's endless loop", async () => {
+    hideCompiler()
     await openQueue(
       solutionText('03-scheduler/queue.ts').replace('#wakeDue(nowMs: number): void {', '$& while (true) {}'),
     )
@@ -380,6 +389,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('selects the stub of a part that the guide names, and gives the editor its room back after a run', async () => {
+    hideCompiler()
     await page.goto(addressOf('lab-4.2.html'))
     await editor.run()
     const height = () => page.$eval('.code-frame', (frame) => frame.clientHeight)
@@ -391,6 +401,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('names a syntax error although no part is begun', async () => {
+    hideCompiler()
     const path = 'labs/04-controllers/src/workqueue.ts'
     const stub = `kitLab.stubs['${path}']`
     const text = `${stub}.replace('  addAfter(', '  this.#due.set(key, delayMs)addAfter(')`
@@ -403,6 +414,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('shows the harm of the obvious code above the test about it, and the figure after a pass', async () => {
+    hideCompiler()
     const { step, file, source } = readMutants(repositoryRoot, readCatalog()).mutants.find(
       ({ name }) => name === 'counts-its-cache',
     )!

@@ -43,8 +43,7 @@ describeWith(['chromium'], 'the page of a lesson', () => {
     await site.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }])
   })
   afterEach(async () => {
-    await site.open('glossary.html')
-    await site.page.evaluate('localStorage.clear()')
+    await site.clearStorage()
     expect(site.problems).toEqual([])
   })
   afterAll(() => site?.close())

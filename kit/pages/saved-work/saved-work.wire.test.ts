@@ -21,8 +21,8 @@ import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#tests/testing/built-site.ts'
-import { editorIn, solutionText } from '#tests/testing/editor-in-browser.ts'
+import { builtSite, withOfflinePages } from '#tests/testing/built-site.ts'
+import { COMPILER_FILES, editorIn, solutionText } from '#tests/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#tests/testing/site-in-browser.ts'
 import { contentType } from '../site/content-type.ts'
 import { serveSite } from '../site/serve-site.ts'
@@ -45,17 +45,14 @@ describeWith(['chromium'], 'work in a page', () => {
   beforeAll(async () => {
     files = await builtSite()
     // The editor must work without the compiler, too. That saves seconds on each page.
-    site = await openSite(new Map(files).set('language-service.js', ''))
+    site = await openSite(new Map([...files].filter(([name]) => !COMPILER_FILES.includes(name))))
     page = site.page
     await page.setViewport({ width: 1280, height: 720 })
     await page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }])
     page.on('dialog', (dialog) => dialog.accept())
     editor = editorIn(puppeteerTab(page))
   })
-  beforeEach(async () => {
-    await site.open('glossary.html')
-    await page.evaluate('localStorage.clear()')
-  })
+  beforeEach(() => site.clearStorage())
   afterEach(() => expect(site.problems).toEqual([]))
   afterAll(() => site?.close())
 
@@ -355,7 +352,7 @@ describeWith(['chromium'], 'work in a page', () => {
   /** The page's seconds pass only with `passSeconds`. Its variable `signs` counts the messages of the new Worker. */
   const startClusterWithFakeTime = async (code: string) => {
     await site.open(clusterWith(code))
-    await editor.waitForText('#picture', 'node-2')
+    await page.waitForSelector('#start-cluster')
     await page.evaluate(`ticks = new Map()
       setInterval = (tick) => ticks.set(ticks.size + 1, tick).size
       clearInterval = (id) => ticks.delete(id)
@@ -408,6 +405,7 @@ describeWith(['chromium'], 'work in a page', () => {
   })
 
   it('is removed only after a question, also in another tab, while the data of other sites stays', async () => {
+    await site.open('glossary.html')
     const foreign = { theme: 'dark', 'kit.theme': 'dark' }
     await store({ ...RELEASED.storage, ...foreign, 'kit.name': 'Leader', 'kit.puzzle.6.2': 'mine' })
     await page.evaluate("Object.assign(sessionStorage, { 'kit.history./playground.html': '[]', cart: '1' }), 0")
@@ -431,7 +429,8 @@ describeWith(['chromium'], 'work in a page', () => {
   })
 
   it('goes on offline once a step has run on a hosted site', async () => {
-    const server = await serveSite(new Map([...files].map(([name, content]) => [`fork/${name}`, content])), 0)
+    const hosted = withOfflinePages(files, ['lab-3.4.html', 'lab-3.5.html', 'glossary.html'])
+    const server = await serveSite(new Map([...hosted].map(([name, content]) => [`fork/${name}`, content])), 0)
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/fork`
     try {
       await page.goto(`${address}/lab-3.4.html`)

@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { openBrowser } from '#testing/open-browser.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#tests/testing/built-site.ts'
+import { builtSite, withOfflinePages } from '#tests/testing/built-site.ts'
 import { serveSite } from './serve-site.ts'
 
 describeWith(['chromium'], 'a bad host', () => {
@@ -26,7 +26,7 @@ describeWith(['chromium'], 'a bad host', () => {
   const text = () => opened.page.evaluate('document.body.innerText')
 
   beforeAll(async () => {
-    server = await serveSite(await builtSite(), 0)
+    server = await serveSite(withOfflinePages(await builtSite(), ['map.html', 'lesson-scheduler-2.html']), 0)
     serveWell = server.listeners('request')[0] as RequestListener
     server.removeAllListeners('request').on('request', (request, response) => serve(request, response))
     address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

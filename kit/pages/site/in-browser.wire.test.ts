@@ -35,7 +35,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
 
   const open = (name: string) => site.open(name)
   const waitForText = (selector: string, words: string) =>
-    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes('${words}')`)
+    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes('${words}')`, { polling: 100 })
 
   it('tells about a component that the keyboard chooses in the picture', async () => {
     await open('playground.html')
@@ -145,7 +145,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
         { name: 'prefers-color-scheme', value: scheme },
         { name: 'prefers-reduced-motion', value: 'reduce' },
       ])
-      const results = await page.evaluate(() => (globalThis as unknown as { axe: typeof axe }).axe.run())
+      const results = (await page.evaluate("axe.run({ resultTypes: ['violations'] })")) as axe.AxeResults
       violations.push(...results.violations.map(({ id, nodes }) => `${scheme}: ${id} ${nodes[0]!.html}`))
     }
     expect(violations).toEqual([])
@@ -184,8 +184,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
       return y > 0 && y + height <= (await boxOf('#text-pane footer')).y
     }
     await expect.poll(isAboveFooter).toBe(true)
-    await open('glossary.html')
-    await page.evaluate('localStorage.clear()')
+    await site.clearStorage()
   })
 
   it('is served to this machine', async () => {

@@ -12,14 +12,16 @@ import { expect, it, onTestFinished } from 'vitest'
 import { openBrowser } from '#testing/open-browser.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { builtSite } from '#tests/testing/built-site.ts'
+import { builtSite, withOfflinePages } from '#tests/testing/built-site.ts'
 import { editorIn } from '#tests/testing/editor-in-browser.ts'
 import { serveSite } from './serve-site.ts'
 import { serviceWorker } from './site-files.ts'
 
+const PAGES = ['map.html', 'lesson-scheduler-1.html']
+
 describeWith(['chromium'], 'an update of the site', () => {
   it('shows the new pages at once and offline, and keeps the progress', async () => {
-    const files = new Map(await builtSite())
+    const files = withOfflinePages(await builtSite(), PAGES)
     const server = await serveSite(files, 0)
     // Hosts of static files let browsers keep them for a while.
     server.prependListener('request', (_, response) => response.setHeader('cache-control', 'max-age=3600'))
@@ -48,7 +50,8 @@ describeWith(['chromium'], 'an update of the site', () => {
 
     files.set('map.html', String(files.get('map.html')).replace('<h1>The map', '<h1>The new map'))
     files.delete('service-worker.js')
-    files.set('service-worker.js', serviceWorker(files))
+    const renewed = withOfflinePages(new Map([['service-worker.js', serviceWorker(files)]]), PAGES)
+    files.set('service-worker.js', renewed.get('service-worker.js')!)
     await page.goto(`${address}/map.html`)
     expect(await text('h1')).toBe('The new map')
     expect(await text('#lessons .count')).toMatch(/^1 of/)
