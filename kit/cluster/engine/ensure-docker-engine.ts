@@ -48,7 +48,7 @@ export async function ensureDockerEngine(report: (message: string) => void = () 
 
 export const WINDOWS_CONTAINERS =
   'This engine runs Windows containers. In the menu of Docker Desktop, switch to Linux containers.'
-const FAKE = 'Or run the cluster with --runtime fake, which only simulates pods.'
+const FAKE = 'Or run a cluster that only simulates pods: npm start -- --runtime fake'
 
 /** Why this process cannot help itself to an engine: what the reader can do instead. */
 export async function obstacleToInstalling(refusal: EngineRefusal): Promise<string | undefined> {

@@ -109,7 +109,7 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
   [
     /heap out of memory|ENOMEM|was killed by SIGKILL/,
     (who) => `${who} was killed while it started, most likely because memory ran out.`,
-    'Close other programs, or start a smaller cluster: add --nodes 1 --etcd-members 1 to your command.',
+    'Close other programs, or start a smaller cluster, as in: npm start -- --nodes 1 --etcd-members 1',
   ],
 ]
 
