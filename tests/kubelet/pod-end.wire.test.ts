@@ -1,18 +1,28 @@
 /** Pods that the kubelet terminates, with the reasons and messages of upstream's kubelet. */
+import { randomBytes } from 'node:crypto'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { volumeDir } from '#kubelet/given/volumes/volumes.ts'
 import { isRunning, mainState } from '../../labs/05-kubelet/tests/fixtures.ts'
 import { type Rig, startRig } from '../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 const isFailed = ({ status }: Pod) => status?.phase === 'Failed'
 
 describe('The kubelet ends a pod', () => {
+  let rootDir: string
   let rig: Rig
   beforeAll(async () => {
-    rig = await startRig()
+    rootDir = mkdtempSync(join(tmpdir(), 'pod-end-'))
+    rig = await startRig({ rootDir })
   })
-  afterAll(() => rig.stop())
+  afterAll(async () => {
+    await rig.stop()
+    rmSync(rootDir, { recursive: true, force: true, maxRetries: 10 })
+  })
 
   it('whose deadline has passed, also if it was set later', async () => {
     await rig.create('late', 'sleep 1000')
@@ -30,11 +40,14 @@ describe('The kubelet ends a pod', () => {
   })
 
   it('that fills an empty directory beyond its limit, and does not start it again', async () => {
-    const volumes = [{ name: 'cache', emptyDir: { sizeLimit: '1' } }]
-    await rig.create('full', 'sleep 1000', { volumes })
-    const { metadata, status } = await rig.until('full', isFailed)
+    const volumes = [{ name: 'cache', emptyDir: { sizeLimit: '64Ki' } }]
+    const { uid } = (await rig.create('full', 'sleep 1000', { volumes })).metadata
+    await rig.until('full', isRunning)
+    // The bytes are random, because some file systems compress files.
+    writeFileSync(join(volumeDir(rootDir, uid, 'cache'), 'data'), randomBytes(256 * 1024))
+    const { status } = await rig.until('full', isFailed)
     expect(status?.reason).toBe('Evicted')
-    const attempts = await rig.runtime.listContainers({ podUid: metadata?.uid ?? '' })
+    const attempts = await rig.runtime.listContainers({ podUid: uid })
     expect(attempts.map(({ metadata }) => metadata.attempt)).toEqual([0])
   })
 
