@@ -14,7 +14,6 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci --omit=dev --ignore-scripts
       - run: npm run lab
       - name: Points
         run: |

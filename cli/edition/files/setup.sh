@@ -16,4 +16,6 @@ if ! node -e 'const [major, minor] = process.versions.node.split("."); process.e
 fi
 
 cd "$autograder/source"
-npm ci --omit=dev --ignore-scripts --no-progress --loglevel=error
+node --input-type=module --eval '
+  import { installPackages } from "./cli/install/install-packages.mjs"
+  installPackages(process.cwd())'
