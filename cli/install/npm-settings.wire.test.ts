@@ -7,7 +7,8 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
+import http from 'node:http'
+import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +16,7 @@ import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
+import { createAuthority } from '#cluster/certificates/pki.ts'
 import { tarStream } from '#cluster/images/root-filesystem.ts'
 import { writeFiles } from '#tests/testing/small-repository.ts'
 
@@ -32,6 +34,7 @@ os=sunos
 cpu=s390x
 engine-strict=true
 `
+const HOST = 'company.invalid'
 const TOKEN = 'the-login'
 /** As esbuild does, the tool has its program in an optional package for this kind of machine. */
 const PACKAGES = {
@@ -53,23 +56,36 @@ async function pack(name: string, manifest: object) {
 
 const packed = await Promise.all(Object.entries(PACKAGES).map(([name, manifest]) => pack(name, manifest)))
 
-/** As a company's registry, it has a path, and asks for a login. Returns the lines of `.npmrc` that lead to it. */
+/**
+ * As a company's registry, it has a path, a login and its own certificate authority, and only a proxy reaches it.
+ * Returns the lines of `.npmrc` that lead to it.
+ */
 async function startRegistry(): Promise<string> {
   const answers = new Map<string | undefined, string | Buffer>()
-  const server = createServer(({ url, headers }, response) => {
-    const answer = headers.authorization === `Bearer ${TOKEN}` && answers.get(url)
-    response.writeHead(answer ? 200 : 404).end(answer || '')
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close())
-  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`
   for (const { name, manifest, archive, integrity } of packed) {
     const path = `/company/${name}/-/${name}-1.0.0.tgz`
-    const versions = { '1.0.0': { name, ...manifest, dist: { integrity, tarball: `http://${host}${path}` } } }
+    const versions = { '1.0.0': { name, ...manifest, dist: { integrity, tarball: `https://${HOST}${path}` } } }
     answers.set(`/company/${name}`, JSON.stringify({ name, versions }))
     answers.set(path, archive)
   }
-  return `registry=http://${host}/company/\n//${host}/company/:_authToken=${TOKEN}\nnoproxy=127.0.0.1\n`
+  const authority = await createAuthority()
+  const certificate = await authority.issue({ commonName: HOST, usages: ['server'], dnsNames: [HOST] })
+  const registry = https.createServer(certificate, ({ url, headers }, response) => {
+    const answer = headers.authorization === `Bearer ${TOKEN}` && answers.get(url)
+    response.writeHead(answer ? 200 : 404).end(answer || '')
+  })
+  const proxy = http.createServer().on('connect', (_, socket) => {
+    socket.write('HTTP/1.1 200 OK\r\n\r\n')
+    registry.emit('connection', socket)
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void proxy.close())
+  return `
+registry=https://${HOST}/company/
+//${HOST}/company/:_authToken=${TOKEN}
+https-proxy=http://127.0.0.1:${(proxy.address() as AddressInfo).port}
+ca=${JSON.stringify(authority.cert)}
+`
 }
 
 function lockFile(dependencies: object): string {
@@ -95,7 +111,7 @@ installPackages(process.cwd())`,
   })
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
   // `npm test` has put this machine's settings into the environment.
-  const inherited = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))
+  const inherited = Object.entries(process.env).filter(([name]) => !/^npm_|_proxy$/i.test(name))
   const env = {
     ...Object.fromEntries(inherited),
     npm_config_userconfig: join(root, 'user.npmrc'),
