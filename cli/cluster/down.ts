@@ -78,7 +78,7 @@ export async function adopt({ name }: { name: string }, volume: string): Promise
   const before = volumeOf(directory)?.name
   await adoptVolume(createEngineClient(), directory, volume).finally(lock.release)
   console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
-  console.log('If the data is that of a small cluster, add --small to that start.')
+  console.log('If the data is that of a small cluster, that start needs --small, as in: npm start -- --small')
   if (before && before !== volume) console.log(`The volume that it had before, ${before}, has not been changed.`)
 }
 

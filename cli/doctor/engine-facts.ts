@@ -40,6 +40,6 @@ export function engineMemory({ MemTotal }: Pick<EngineInfo, 'MemTotal'>): Findin
   if (totalMib >= NEEDED_BY_ENGINE_MIB) return { ...finding, verdict: 'fine' }
   const remedy =
     `A cluster needs about ${NEEDED_MEMORY_MIB} MiB there before its first pod. Give the engine 4 GiB in its settings, ` +
-    'as with "colima start --memory 4". Or start a smaller cluster, with --nodes 1 --etcd-members 1.'
+    'as with "colima start --memory 4". Or start a smaller cluster: npm start -- --nodes 1 --etcd-members 1'
   return { ...finding, verdict: 'limited', remedy }
 }

@@ -63,7 +63,7 @@ export async function port(number: number): Promise<Finding> {
   })
   if (free) return { what, verdict: 'fine', found: 'free' }
   const remedy =
-    'A cluster of yours may be running (npm run cluster -- status). npm start then uses the next free port, or the one that you set with --port.'
+    'A cluster of yours may be running (npm run cluster -- status). npm start then uses the next free port, or one that you choose, as in: npm start -- --port 7443'
   return { what, verdict: 'limited', found: 'in use', remedy }
 }
 
@@ -83,7 +83,7 @@ export function memory(): Finding {
   const freeMib = Math.floor(availableMemoryBytes() / MIB)
   const finding = { what: 'Memory', found: `about ${freeMib} MiB available` }
   if (freeMib >= NEEDED_MEMORY_MIB) return { ...finding, verdict: 'fine' }
-  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB. With --nodes 1 --etcd-members 1, it needs less.`
+  const remedy = `A cluster has eleven processes and needs about ${NEEDED_MEMORY_MIB} MiB. A smaller one needs less: npm start -- --nodes 1 --etcd-members 1`
   return { ...finding, verdict: 'limited', remedy }
 }
 

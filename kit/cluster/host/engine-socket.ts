@@ -17,7 +17,7 @@ export const REFUSAL =
   'The components need a container that may use the Docker socket. Enhanced Container Isolation in Docker Desktop ' +
   `forbids that, unless your administrator allows it for the image ${HOST_IMAGE}. If the socket has an unusual path ` +
   "on the engine's machine, put that path into the environment variable CLUSTER_ENGINE_SOCKET. You can also use " +
-  'another engine, or simulate the pods by starting with --runtime fake.'
+  'another engine, or simulate the pods: npm start -- --runtime fake'
 
 /** In Debian, `/var/run` is a link. Docker 28.5 copies no files into a container that has a mount behind such a link. */
 export const SOCKET_IN_CONTAINER = '/run/docker.sock'

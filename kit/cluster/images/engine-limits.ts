@@ -20,7 +20,7 @@ export async function runWithLimits(docker: Dockerode, command: ContainerCommand
       'This Docker engine cannot start containers with limits for CPU and memory, so it can run no pod. ' +
         'If the engine runs inside a container, such as the dev container, restart that container and let ' +
         '"npm start" start the engine. ' +
-        `Or run the cluster with --runtime fake. The engine said: ${describeError(error)}`,
+        `Or simulate the pods with "npm start -- --runtime fake". The engine said: ${describeError(error)}`,
       { cause: error },
     )
   }

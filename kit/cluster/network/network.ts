@@ -112,7 +112,7 @@ export async function chooseSubnet(
     'No address range is free for a cluster. Each range that the kit can use overlaps with one of these:',
     ...[...obstacles].map(({ cidr, usedBy }) => `    ${cidr}, used by ${usedBy}`),
     'Disconnect one of these networks or VPNs, stop a cluster that you do not need, or remove unused Docker networks ' +
-      'with "docker network prune". A cluster with simulated pods needs no range: start it with --runtime fake.',
+      'with "docker network prune". A cluster with simulated pods needs no range: npm start -- --runtime fake',
   ]
   throw new Error(lines.join('\n'))
 }

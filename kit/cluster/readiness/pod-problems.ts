@@ -3,7 +3,7 @@ import { type Hook, openFirewall } from './firewall-advice.ts'
 import type { Traffic } from './gateway-probe.ts'
 import type { Destination, TestPodPlace } from './test-pod.ts'
 
-const OTHER_ENGINE = 'use another Docker engine, or simulate the pods by starting with --runtime fake.'
+const OTHER_ENGINE = 'use another Docker engine, or simulate the pods: npm start -- --runtime fake'
 const TURN_OFF_KUBERNETES =
   'Turn off Kubernetes in the settings of Docker Desktop, Rancher Desktop or OrbStack, or start Colima without it.'
 const OTHER_PROXY =
