@@ -408,6 +408,28 @@ it.each([
   },
 )
 
+it('a DaemonSet may replace a broken pod beyond maxUnavailable, whichever field of its template is old', async () => {
+  const withProbe = { containers: [{ name: 'main', readinessProbe: { exec: { command: ['true'] } } }] }
+  const updateTo = (podSpec: object) => (cluster: Script) => {
+    const updateStrategy = { rollingUpdate: { maxUnavailable: 1 } }
+    const generation = (value: string) => ({ annotations: { 'deprecated.daemonset.template.generation': value } })
+    cluster.create('Node', 'node-2', { status: cluster.node().status })
+    const first = { metadata: generation('1'), spec: { updateStrategy, template: { spec: withProbe } } }
+    const set = cluster.create('DaemonSet', 'web', first)
+    const metadata = { ...ownedBy(set), labels: { 'pod-template-generation': '1' } }
+    cluster.create('Pod', 'broken', { metadata, spec: { ...withProbe, nodeName: 'node-2' } })
+    const ready = cluster.runningPod('ready', metadata)
+    cluster.update(set, {
+      metadata: { ...set.metadata, ...generation('3') },
+      spec: { updateStrategy, template: { spec: podSpec } },
+    })
+    cluster.delete(ready, manager('daemonset'))
+  }
+  expect(await rulesBrokenBy(updateTo({ containers: [{ name: 'main' }] }), [])).toEqual([])
+  // After a rollback, the broken pod has the newest template again.
+  expect(await rulesBrokenBy(updateTo(withProbe), [])).toEqual(['daemons-stay-available'])
+})
+
 it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
   const constraint = { maxSkew: 1, topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }
   const spread = { topologySpreadConstraints: [constraint] }
