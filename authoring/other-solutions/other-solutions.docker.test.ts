@@ -11,7 +11,7 @@
  * @module-tag early
  */
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, type TestContext } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFailed, onTestFinished, type TestContext } from 'vitest'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -103,5 +103,7 @@ function experimentsOf(lab: Lab) {
 async function expectSuccess(root: string, ...command: string[]): Promise<void> {
   const environment = { NO_COLOR: '1', LAB_MINE: 'all', TEST_SAMPLES_LOG: undefined }
   const { exitCode, stdout, stderr } = await runCommand(command, root, environment)
-  expect(exitCode, stdout + stderr).toBe(0)
+  // The report of a failure would show only the first lines of a message, and these name the tests that have passed.
+  onTestFailed(() => console.log(stdout + stderr))
+  expect(exitCode, `the exit code of ${command.join(' ')}`).toBe(0)
 }
