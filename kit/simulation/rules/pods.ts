@@ -1,12 +1,13 @@
 /** Rules for the containers of a pod: they run as the spec says, and stop as it says. These rules ask the runtimes. */
-import type { Container, Pod, Stored } from '#kit/api/objects.ts'
+import type { Container, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
 import type { SimulatedNode } from '../machine.ts'
+import type { History } from './history.ts'
 import { closedGateOf } from './pod-lifecycle.ts'
-import { isActive, isFinished, isReady, isSidecar, statusOf } from './pod-state.ts'
+import { claimsOf, isActive, isFinished, isReady, isSidecar, statusOf } from './pod-state.ts'
 import { LONGEST_PAUSE_MS } from './restarts.ts'
 import { changes, type EndRule, EXCUSED, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
 
@@ -141,6 +142,7 @@ export const podsRun: EndRule = {
       }
       for (const pod of cluster.list<Pod>(resources.pods).filter(isActive)) {
         if (pod.spec?.nodeName !== node.name || lacksVolume(pod, cluster) || (await lacksImage(pod, node))) continue
+        if (hasLostClaim(pod, cluster, history)) continue
         const own = running.filter(({ labels }) => labels[criLabels.podUid] === pod.metadata.uid)
         const attempts = own.map(({ metadata }) => metadata)
         const wrong = wrongContainers(pod, attempts, cluster.clock.now())
@@ -222,4 +224,22 @@ function lacksVolume({ metadata, spec }: Stored<Pod>, cluster: SimulatedCluster)
     // A hostPath with a type needs something on the node.
     return hostPath ? Boolean(hostPath.type) : !LOCAL_VOLUMES.some((type) => volume[type])
   })
+}
+
+/**
+ * A claim is protected only once its pod has a node. So a user can delete it after the scheduler has looked at it, and
+ * the pod is bound all the same. A successor that waits for the scheduler then never gets a volume.
+ *
+ * Source: kubernetes `pkg/controller/volume/pvcprotection/pvc_protection_controller.go` (podUsesPVC).
+ */
+function hasLostClaim(pod: Stored<Pod>, cluster: SimulatedCluster, history: History): boolean {
+  const { namespace } = pod.metadata
+  const isBound = (name: string) =>
+    cluster.get<PersistentVolumeClaim>(resources.persistentVolumeClaims, name, namespace)?.status?.phase === 'Bound'
+  const wasDeleted = (name: string) =>
+    history.since(0).some((write) => {
+      const isOfClaim = write.resource === 'persistentvolumeclaims' && write.name === name
+      return isOfClaim && !write.after && objectOf(write).metadata.namespace === namespace
+    })
+  return claimsOf(pod).some((name) => !isBound(name) && wasDeleted(name))
 }

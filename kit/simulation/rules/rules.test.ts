@@ -3,11 +3,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Move, NetworkFaults } from '../moves.ts'
 import { END_RULES, WRITE_RULES } from './all-rules.ts'
 import { replicasFollowLoad } from './autoscalers.ts'
+import { podsRun } from './pods.ts'
 import { servicesLeadToPods } from './routes.ts'
 import { ScriptedCluster, type Writer } from './scripted-cluster.ts'
 import { watchRules } from './watch-rules.ts'
@@ -428,6 +430,23 @@ it('a DaemonSet may replace a broken pod beyond maxUnavailable, whichever field 
   expect(await rulesBrokenBy(updateTo({ containers: [{ name: 'main' }] }), [])).toEqual([])
   // After a rollback, the broken pod has the newest template again.
   expect(await rulesBrokenBy(updateTo(withProbe), [])).toEqual(['daemons-stay-available'])
+})
+
+it.each([
+  { fate: 'was deleted', phases: ['Bound', undefined], broken: [] },
+  { fate: 'was deleted, and whose successor waits', phases: ['Bound', undefined, 'Pending'], broken: [] },
+  { fate: 'was deleted, and whose successor is bound', phases: ['Bound', undefined, 'Bound'], broken: ['pods-run'] },
+  { fate: 'has never been bound', phases: ['Pending'], broken: ['pods-run'] },
+])('a pod that does not run, and whose claim $fate, breaks the rules $broken', async ({ phases, broken }) => {
+  const script = (cluster: Script) => {
+    for (const phase of phases) {
+      if (phase) cluster.create('PersistentVolumeClaim', 'data', { status: { phase } })
+      else cluster.delete(cluster.get(resources.persistentVolumeClaims, 'data')!)
+    }
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }]
+    cluster.create('Pod', 'db', { spec: spec({ nodeName: 'node-1', volumes }) })
+  }
+  expect(await rulesBrokenBy(script, [podsRun])).toEqual(broken)
 })
 
 it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
