@@ -42,6 +42,7 @@ export async function simulateMutant(root: string, mutant: Mutant, seeds: number
   } catch (error) {
     const { signal, stderr = '' } = error as { signal?: string; stderr?: string }
     if (signal === 'SIGXCPU' || signal === 'SIGKILL') return 'the simulation does not end'
+    if (stderr.includes('heap out of memory')) return 'the simulation runs out of memory'
     const [, standstill] = /^Error: (The time stands still.*)/m.exec(stderr) ?? []
     if (standstill) return standstill
     throw error
