@@ -11,7 +11,7 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { bundle } from '#loading/bundle.mjs'
-import { createCollector, packChunk } from '#pages/linker/collect-modules.ts'
+import { createCollector } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import { BROWSERS } from '#testing/browsers.ts'
 import type { Tab } from '#testing/tab.ts'
@@ -32,13 +32,14 @@ beforeAll(async () => {
   const collector = createCollector(root, await computedModules(root))
   const modules = await collector.modulesOf([FIXED_RUN, LATE_REJECTION, 'kit/pages/linker/node/globals.ts'])
   const worker = await bundle({ runsIn: 'page', entryPoints: [join(root, 'kit/pages/workers/page/worker.ts')] })
-  const script = `${packChunk('run', modules)};
+  const unpackedChunk = JSON.stringify(Object.fromEntries(modules))
+  const script = `const chunk = ${JSON.stringify(unpackedChunk)}
     function startProgram(program, input) {
       window.answer = undefined
       window.worker = new Worker(URL.createObjectURL(new Blob([${JSON.stringify(worker.text)}])))
       worker.onmessage = ({ data }) => { answer = data }
       worker.onerror = ({ message }) => { answer = { error: message } }
-      worker.postMessage({ chunks: [kitChunks.run], moved: {}, program, input })
+      worker.postMessage({ chunks: [chunk], moved: {}, program, input })
     }`
   writeFileSync(join(folder, 'run.js'), script)
   writeFileSync(join(folder, 'run.html'), '<meta charset="utf-8"><script src="run.js"></script>')
