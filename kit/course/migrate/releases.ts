@@ -1,5 +1,6 @@
 /** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
+  '1.6.0': 'c2d25fa0',
   '1.5.0': '7c9aae8b',
   '1.4.0': 'df58f901',
   '1.3.0': '202c6e95',
