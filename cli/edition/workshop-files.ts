@@ -11,6 +11,7 @@ import { ATTRIBUTES, IGNORED, IGNORED_FOR_GRADING, INSTALL_TOOLS } from './texts
 const FOLDERS = ['checker', 'cli', 'docs', 'kit', 'solutions']
 const ROOT_FILES = [
   ...EDITOR_FILES,
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
