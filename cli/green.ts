@@ -7,14 +7,15 @@
  * With --parts, the parts of a step are written one after the other. Correct code must not fail a test just because
  * another part is missing.
  *
- * With --released, the solutions of earlier releases run with the tests of this version. Solved steps must stay green.
+ * With --released, the solutions of earlier releases run with the tests of this version. Those of the last release must
+ * pass each step that `lab.yaml` does not mark as changed. Older ones may fail a test, but must still load and run.
  * A step does not run if its tests would load the same code as with today's solution, or with a newer release.
  * To check only some releases, name their commits as in `kit/course/migrate/releases.ts`.
  */
 
 import { parseArgs } from 'node:util'
 import { runBegunSteps } from '#authoring/gate/begun-steps.ts'
-import { migrateReleases } from '#authoring/gate/released-labs.ts'
+import { migrateReleases, withoutExpectedFailures } from '#authoring/gate/released-labs.ts'
 import { runHalves, runSolved, type SolvedStep } from '#authoring/gate/solved-steps.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { RELEASES } from '#course/migrate/releases.ts'
@@ -38,7 +39,7 @@ export async function main(args: string[]): Promise<number> {
   const labs = catalog.filter(({ steps }) => steps.some(chosen))
   let isRight = true
   let checked = 0
-  const report = (result: SolvedStep & { release?: string }, when = '') => {
+  const report = (result: Omit<SolvedStep, 'failedTests'> & { release?: string }, when = '') => {
     const { step, passed, problems } = result
     checked++
     isRight &&= problems.length === 0
@@ -66,7 +67,10 @@ export async function main(args: string[]): Promise<number> {
       }
       const differing = steps.filter(({ sameAs }) => !sameAs).map(({ step }) => step)
       const solved = labs.map((lab) => ({ lab, steps: lab.steps.filter((step) => differing.includes(step)) }))
-      await runSolved(tree.root, solved, (result) => report({ ...result, release }, ` as solved on ${release}`))
+      await runSolved(tree.root, solved, (result) => {
+        const step = differing.find(({ id }) => id === result.step)!
+        report({ ...withoutExpectedFailures(result, step, release), release }, ` as solved on ${release}`)
+      })
     }
   }
   if (checked === 0) console.error('Nothing was checked: no such step has tests of this kind.')

@@ -13,7 +13,7 @@ import { generateStub } from '#course/stubs/generate-stub.ts'
 import { createVariantRunner, type VariantTest } from './run-variants.ts'
 import type { SolvedStep } from './solved-steps.ts'
 
-export interface BegunResult extends SolvedStep {
+export interface BegunResult extends Omit<SolvedStep, 'failedTests'> {
   /** The last written part. Undefined: there is none. */
   readonly part?: string | undefined
   readonly tests: number

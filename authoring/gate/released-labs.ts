@@ -11,8 +11,9 @@ import { parseSync } from 'oxc-parser'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
 import { Repository } from '#cli/update/repository.ts'
 import type { Lab, Step } from '#course/catalog.ts'
+import { changesSince } from '#course/changed-steps.ts'
 import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
-import type { Release } from '#course/migrate/releases.ts'
+import { COMMIT_OF_VERSION, type Release } from '#course/migrate/releases.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
 import {
   createPristineTree,
@@ -21,7 +22,7 @@ import {
   readKitParts,
 } from '../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../checker/shared/submission.ts'
-import { migrateInto } from './solved-steps.ts'
+import { migrateInto, type SolvedStep } from './solved-steps.ts'
 
 export interface ReleasedStep {
   readonly lab: Lab
@@ -94,6 +95,17 @@ export function* migrateReleases(
 export function stepsOf(release: Release, lab: Lab): Step[] {
   const parts = partsToWrite(readReleasedStubs(lab.name, release))
   return lab.steps.filter(({ id }) => parts.some((part) => part.startsWith(`${id} `)))
+}
+
+/**
+ * The last release's solution may fail a test only in a step that has changed since, and an older one in any step.
+ * A solution that passes no test at all has not been migrated properly, which is always a problem.
+ */
+export function withoutExpectedFailures(result: SolvedStep, step: Step, release: Release): SolvedStep {
+  const [lastVersion, lastRelease] = Object.entries(COMMIT_OF_VERSION)[0]!
+  const mayFail = release !== lastRelease || changesSince(step.changes, lastVersion).length > 0
+  if (!mayFail || result.passed === 0) return result
+  return { ...result, problems: result.problems.filter((problem) => !result.failedTests.includes(problem)) }
 }
 
 /** False in a shallow clone, and in a download without a repository. */

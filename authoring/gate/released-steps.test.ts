@@ -1,5 +1,5 @@
 /**
- * Steps that were solved on a release pass in this version. It needs git's history.
+ * The last release's solutions pass each step that has not changed, and older ones still run. It needs git's history.
  *
  * @module-tag slow
  * @module-tag own-process
@@ -14,7 +14,7 @@ import { runForResults } from './command-line.ts'
 import { hasRelease, stepsOf } from './released-labs.ts'
 import type { SolvedStep } from './solved-steps.ts'
 
-it('steps that were solved on a release pass in this version', { timeout: 0 }, async ({ skip }) => {
+it('solutions of releases run, and the last pass all unchanged steps', { timeout: 0 }, async ({ skip }) => {
   // CI and the check of a step must not pass without this test.
   const maySkip = !process.env.CI && !isStepChosen()
   const hasHistory = RELEASES.every((release) => hasRelease(repositoryRoot, release))

@@ -20,6 +20,8 @@ export interface SolvedStep {
   readonly passed: number
   /** The reasons why the step does not pass. */
   readonly problems: readonly string[]
+  /** Those of the problems that are failures of single tests. */
+  readonly failedTests: readonly string[]
 }
 
 /** Called as soon as a step's tests have ended. */
@@ -84,11 +86,12 @@ export async function runSolved(root: string, solved: readonly LabSteps[], repor
 }
 
 function describe({ step, status, tests, parts, problem }: StepOutcome): SolvedStep {
+  const failedTests = tests.flatMap(({ title, failure }) => (failure ? [`${title}: ${failure.message}`] : []))
   const problems = [
     ...parts.filter(({ written }) => !written).map(({ symbol }) => `${symbol} is not written`),
-    ...tests.flatMap(({ title, failure }) => (failure ? [`${title}: ${failure.message}`] : [])),
+    ...failedTests,
     ...(problem ? [problem.message] : []),
   ]
   if (status !== 'passed' && problems.length === 0) problems.push(status)
-  return { step: step.id, passed: tests.filter(({ state }) => state === 'passed').length, problems }
+  return { step: step.id, passed: tests.filter(({ state }) => state === 'passed').length, problems, failedTests }
 }

@@ -80,7 +80,7 @@ export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
     {
       claim: 'Work from earlier releases still passes and type-checks',
       files: [gate('released-steps'), gate('released-work')],
-      advice: `Demand only what every release has asked for. To try again: npm run green -- --released ${id}`,
+      advice: `Demand only what the last release asked for, or add "changed" to the step in lab.yaml. To try again: npm run green -- --released ${id}`,
     },
     {
       claim: 'The checker gives the solution all points',

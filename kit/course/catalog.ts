@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { memoize } from '#kit/memoize.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
+import type { StepChange } from './changed-steps.ts'
 
 export interface Step {
   /** `3.2` */
@@ -34,6 +35,7 @@ export interface Step {
   /** Under `labs/NN`. */
   readonly tests: readonly string[]
   readonly hints: readonly PartHints[]
+  readonly changes?: readonly StepChange[]
   /** Its page in the lab's guide, from the repository's root. A teacher's own step may have none. */
   readonly guide?: string | undefined
 }
@@ -153,6 +155,9 @@ export function parseLab(name: string, yaml: string, pages: ReadonlyMap<string, 
       order: step.order === undefined ? undefined : strings('order'),
       tests: strings('tests'),
       hints: parseHints(step.hints, (what) => wrong(`step ${id}: ${what}`)),
+      ...(step.changed !== undefined && {
+        changes: parseChanges(step.changed, (what) => wrong(`step ${id}: ${what}`)),
+      }),
       guide: pages.get(id),
     }
   })
@@ -176,6 +181,14 @@ function parseFirstTask(value: unknown, wrong: (what: string) => Error): FirstTa
   const { part, goal, minutes, clusterNeeds } = record(value, malformed)
   if (typeof part !== 'string' || typeof goal !== 'string' || typeof minutes !== 'number') throw malformed()
   return { part, goal, minutes, clusterNeeds: clusterNeeds?.toString() }
+}
+
+function parseChanges(value: unknown, wrong: (what: string) => Error): StepChange[] {
+  const malformed = () => wrong('changed must be a mapping from versions, such as 2.0.0, to one sentence each')
+  return Object.entries(record(value, malformed)).map(([version, asks]) => {
+    if (!/^\d+\.\d+\.\d+$/.test(version) || typeof asks !== 'string') throw malformed()
+    return { version, asks: asks.trim() }
+  })
 }
 
 /** A teacher's own step may have a list of hints, as in released versions. Its last one is the recipe. */
