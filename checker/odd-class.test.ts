@@ -137,8 +137,9 @@ async function judge(lab: Lab, folder: string): Promise<LabGrade> {
       return ''
     }
   }
+  const codeOf = (text: string) => text.replace(/\/\/.*/, '')
   const steps = lab.steps.map(({ id, files }) => {
-    const status = read(files[0]!) === RIGHT ? ('passed' as const) : ('wrong' as const)
+    const status = codeOf(read(files[0]!)) === codeOf(RIGHT) ? ('passed' as const) : ('wrong' as const)
     return { step: id, status, passed: 1, total: 1, detail: '', report: '' }
   })
   return gradeLab(lab, { steps })

@@ -21,7 +21,7 @@ import { keepNotes } from '#course/passes/note-file.ts'
 import { backupFolder, generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { printable } from '#course/terminal/layout.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
-import { decodeText } from '#kit/decode-text.ts'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { type Texts, textsOfLab } from '#pages/course-data/lab-data.ts'
@@ -61,7 +61,10 @@ export async function main(args: string[]): Promise<number> {
     join(root, copies),
     replaced.map((path) => [path, readFileSync(join(root, path))]),
   )
-  writeFiles(root, changed)
+  writeFiles(
+    root,
+    changed.map(([path, text]) => [path, fromEditable(text)]),
+  )
   for (const [lab, passNotes] of passes) keepNotes(root, lab, passNotes)
   if (record) importRecords(root, record.lessons, record.name)
 
@@ -129,6 +132,6 @@ function findBeginnings(texts: Texts, stubs: Texts): Texts {
 
 function ownTexts(paths: readonly string[]): Texts {
   const present = paths.filter((path) => existsSync(join(root, path)))
-  const read = (path: string) => decodeText(readFileSync(join(root, path))).replaceAll('\r\n', '\n')
+  const read = (path: string) => toEditable(readFileSync(join(root, path))).replaceAll('\r\n', '\n')
   return Object.fromEntries(present.map((path) => [path, read(path)]))
 }

@@ -30,7 +30,7 @@ import {
   writeStubs,
 } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
-import { decodeText } from '#kit/decode-text.ts'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { copyInto } from './shell/user-shell.mjs'
@@ -74,7 +74,10 @@ export async function main(args: string[]): Promise<number> {
     tree,
     state.edited.filter((path) => !isReset(path) || shared.has(path)),
   )
-  writeFiles(join(root, 'labs', lab.name, 'src'), shared)
+  writeFiles(
+    join(root, 'labs', lab.name, 'src'),
+    [...shared].map(([path, text]) => [path, fromEditable(text)]),
+  )
   const name = step ? `Step ${step.id} (${step.title})` : `Lab ${lab.number} (${lab.title})`
   const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? `${lab.number}.1`}`
   console.log(`${name} is reset. Start with: npm run ${start}`)
@@ -107,5 +110,5 @@ function resetSharedFiles(tree: StubTree, step: Step, paths: readonly string[]):
 }
 
 function readOwn({ lab }: StubTree, path: string): string {
-  return decodeText(readFileSync(stubPath(root, lab, path)))
+  return toEditable(readFileSync(stubPath(root, lab, path)))
 }

@@ -20,6 +20,7 @@ import { type Passage, passageOf, readSolution } from '#course/stubs/solution-te
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { indent, pageWidth, wrap } from '#course/terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '#course/terminal/paint.ts'
+import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
 export function main(args: string[]): number {
@@ -132,5 +133,5 @@ function ownFileOf(path: string): string {
 
 /** A file that the learner has deleted is empty. */
 function readSource(root: string, path: string): string {
-  return existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n') : ''
+  return existsSync(join(root, path)) ? decodeText(readFileSync(join(root, path))).replaceAll('\r\n', '\n') : ''
 }

@@ -8,7 +8,7 @@
 
 import type { RetryOptions } from '#kit/client/retry.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import { readFiles } from '#kit/system/file-tree.ts'
+import { readHiddenTests } from '../judge/hidden-tests.ts'
 import type { judgeSubmission } from '../judge/judge-submission.ts'
 import { createJob, createNamespace, followJob, removeJob } from './grading-job.ts'
 import { type JobOptions, NAMESPACE } from './job.ts'
@@ -111,7 +111,7 @@ class ClusterRun {
       [...texts].map(([path, text]) => [`labs/${lab}/src/${path}`, text] as const),
     )
     const steps = chosen.flatMap((lab) => lab.steps).map(({ id }) => id)
-    const hidden = options.parts.hidden ? [...readFiles(options.parts.hidden, true)] : undefined
+    const hidden = options.parts.hidden ? readHiddenTests(options.parts.hidden) : undefined
     return new Promise((resolve, reject) => {
       const end = (error?: Error) => (error ? reject(error) : resolve())
       this.#tasks.add({ request: { files, hidden, steps, bounds, partial: options.partial }, judged, end })

@@ -5,7 +5,7 @@
  * made one here. A mistake in the file would silently change a grade, so it is refused.
  */
 import { readFileSync } from 'node:fs'
-import { decodeText } from '#kit/decode-text.ts'
+import { decodeValidText } from '#kit/valid-text.ts'
 import { offsetMsOf, problemOfTime } from '../intake/platform-time.ts'
 import type { Decisions, Subject } from '../shared/decisions.ts'
 import { problemOfMarks } from './oral-marks.ts'
@@ -149,7 +149,7 @@ export function readDecisions(
 
 function readYaml(file: string): unknown {
   // Text that is copied from a web page may have no-break spaces, which YAML would take for letters.
-  const text = decodeText(readFileSync(file)).replaceAll('\u00a0', ' ')
+  const text = decodeValidText(readFileSync(file), file).replaceAll('\u00a0', ' ')
   try {
     return parseWithAnswers(text)
   } catch (error) {

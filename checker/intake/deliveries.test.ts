@@ -295,17 +295,21 @@ describe('a roster', () => {
       'k8s-jmaier',
       's-1',
     ],
-  ])('of %s gives the id, in every encoding', async (title, text, folder, id) => {
+  ])('of %s gives the id, in each encoding of Unicode', async (title, text, folder, id) => {
     const encodings: [string, Buffer][] = [
       ['utf-8', Buffer.from(text)],
       ['mark', Buffer.from(`\ufeff${text}`)],
       ['utf-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
-      ['windows-1252', Buffer.from(text, 'latin1')],
     ]
     for (const [encoding, bytes] of encodings) {
       const roster = put(`${title}-${encoding}.csv`, bytes)
       expect((await receiveAll([clone(folder)], roster))[0]?.student.id).toBe(id)
     }
+  })
+
+  it('is refused if it is not valid Unicode, because a guess would garble the names', () => {
+    const roster = put('excel.csv', Buffer.from('id,name\n1,Ann Lee\n2,Jürg Maier\n', 'latin1'))
+    expect(() => readRoster(roster)).toThrow(/excel.csv has an unknown .* line 3 .*"CSV UTF-8"/)
   })
 
   it('has the accounts in a column "github", as the sample does, and the question says so', async () => {

@@ -2,9 +2,11 @@
  * Finds the owner of a file or folder in the download of a course platform. Each platform has its own format: in the
  * names of the entries, or in a separate file.
  */
+
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/junk-files.ts'
+import { decodeValidText } from '#kit/valid-text.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import type { Owner } from '../shared/submission.ts'
 import { readNote } from './take-in.ts'
@@ -119,7 +121,7 @@ function readMetadata(folder: string): Metadata {
   // A platform writes no links. One may be a submission's, and lead anywhere.
   if (!lstatSync(file, { throwIfNoEntry: false })?.isFile()) return {}
   try {
-    return (parseYaml(readFileSync(file, 'utf8')) ?? {}) as Metadata
+    return (parseYaml(decodeValidText(readFileSync(file), 'It')) ?? {}) as Metadata
   } catch (error) {
     throw new Error(`${file} cannot be read: ${(error as Error).message}`)
   }

@@ -1,15 +1,16 @@
 /**
- * Reads tables of course platforms and spreadsheet programs: with any common encoding, separator and line end, also
- * mixed, and with titles above the header.
+ * Reads tables of course platforms and spreadsheet programs: with any common separator, with mixed line ends, and with
+ * titles above the header. A table must be valid Unicode.
  *
  * Papaparse parses them. A table also knows the position of each row in the text, so that single cells can be replaced
  * and all other text stays the same.
  */
 import { readFileSync } from 'node:fs'
 import Papa from 'papaparse'
-import { decodeText } from '#kit/decode-text.ts'
+import { decodeValidText } from '#kit/valid-text.ts'
 
 const MARK = '\ufeff'
+const HOW_TO_SAVE = 'Export it again, or open it in your spreadsheet program and save it as "CSV UTF-8".'
 /** Excel's first line, which names the separator. */
 const SEPARATOR_LINE = /^"?sep=(.)"?\r?\n/i
 const SEPARATORS = [',', ';', '\t', '|']
@@ -88,8 +89,8 @@ export function plainTitle(title: string): string {
 
 export function readTable(file: string): Table {
   const bytes = readFileSync(file)
-  const text = decodeText(bytes)
-  // Other encodings become UTF-8, which platforms require, with a byte-order mark for Excel.
+  const text = decodeValidText(bytes, file, HOW_TO_SAVE)
+  // A table with a byte-order mark keeps one, for Excel. UTF-16 becomes UTF-8, which platforms require.
   return new Table(text, !Buffer.from(text).equals(bytes))
 }
 

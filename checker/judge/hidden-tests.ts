@@ -4,10 +4,12 @@
  * Those of a step are a row of their own, `3.2h`, worth as much as the step. So the step keeps its points when they fail. What a student is
  * told of them, the instructor decides.
  */
+
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix, sep } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
+import { decodeText } from '#kit/decode-text.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 
@@ -36,6 +38,11 @@ function hiddenStep(step: Step, folder: string): Step[] {
   return tests.length > 0 ? [{ ...step, id: `${step.id}h`, title: `${step.title}: hidden tests`, tests }] : []
 }
 
+/** The texts of all files in the instructor's folder, by path. */
+export function readHiddenTests(folder: string): [path: string, text: string][] {
+  return listFiles(folder, true).map((path) => [path, decodeText(readFileSync(join(folder, path)))])
+}
+
 /** Puts them into a lab of a pristine tree. */
 export function copyHiddenTests(folder: string, lab: string): void {
   const number = Number(lab.split(sep).at(-1)!.slice(0, 2))
@@ -51,7 +58,7 @@ function redirectImports(lab: string, path: string): void {
   const file = join(lab, path)
   const isIn = (folder: string, specifier: string) =>
     [specifier, `${specifier}.ts`].some((name) => existsSync(join(folder, name)))
-  const text = readFileSync(file, 'utf8').replace(RELATIVE_IMPORT, (specifier) =>
+  const text = decodeText(readFileSync(file)).replace(RELATIVE_IMPORT, (specifier) =>
     isIn(dirname(file), specifier) || !isIn(join(lab, 'tests'), specifier)
       ? specifier
       : posix.relative(`/${posix.dirname(path)}`, posix.join('/tests', specifier)),
@@ -73,7 +80,7 @@ export function hashOfHidden(folder: string, row: string): string {
     for (const path of listFiles(join(folder, step), true)) {
       const content = readFileSync(join(folder, step, path))
       hash.update(`${step}/${path}\0${content.length}\0`).update(content)
-      for (const [, other] of content.toString().matchAll(/\.\.\/(\d+\.\d+)\//g)) steps.add(other!)
+      for (const [, other] of decodeText(content).matchAll(/\.\.\/(\d+\.\d+)\//g)) steps.add(other!)
     }
   }
   return hash.digest('hex')

@@ -57,6 +57,15 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(read(`${/\.lab\/backups\/\S+/.exec(stdout)![0]}mvcc/versions.ts`)).toBe(solved)
   })
 
+  it('keeps the bytes that are not UTF-8 in the code of another step', async () => {
+    const file = `${SRC}/mvcc/versions.ts`
+    const comment = Buffer.from('// Größe\n', 'latin1')
+    writeFiles(root, [[file, Buffer.concat([comment, Buffer.from(read(`solutions/${LAB}/mvcc/versions.ts`))])]])
+    await runCommand(['reset', '1.7'], root)
+    expect(unwrittenParts(read(file))).toHaveLength(1)
+    expect(readFileSync(join(root, file)).includes(comment)).toBe(true)
+  })
+
   it('keeps an exported helper when its step is reset, because other steps may use it', async () => {
     const file = 'labs/03-scheduler/src/cache.ts'
     const parts = unwrittenParts(read(file))

@@ -240,6 +240,17 @@ describe('a kit for a class that is written again', () => {
     expect(existsSync(join(folder, 'notes.txt'))).toBe(true)
   })
 
+  it.each([
+    ['Windows-1252', (text: string) => Buffer.from(text, 'latin1'), Buffer.from('Größe', 'latin1')],
+    ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from('Größe')],
+  ])('keeps the letters of a file in %s', (_, encode, letters) => {
+    writeEdition(folder, edition('1', ['pop']), new Map())
+    writeFileSync(queue(), encode(readFileSync(queue(), 'utf8').replace("throw new Error('to do')", "return 'Größe'")))
+    writeEdition(folder, edition('2', ['pop', 'push']), new Map())
+    expect(readFileSync(queue()).includes(letters)).toBe(true)
+    expect(readFileSync(queue(), 'utf8')).toContain('function push')
+  })
+
   it('keeps what somebody has changed or added beside the written parts', () => {
     const page = 'docs/cluster.md'
     const version = (text: string) => edition('1', ['pop']).set(page, text).set('.handed-out.json', '{}')

@@ -1,8 +1,10 @@
 /** An edition without recipes, the hints that are nearly the code. */
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readCatalog } from '#course/catalog.ts'
 import { labNames } from '#course/stubs/stub-tree.ts'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 
 /** An edition that has this file stays without recipes when it is written again. */
 export const WITHOUT_RECIPES = 'labs/.without-recipes'
@@ -18,7 +20,7 @@ export function withoutRecipes(labYaml: string): string {
 export function removeRecipes(folder: string): void {
   for (const lab of labNames(folder)) {
     const file = join(folder, 'labs', lab, 'lab.yaml')
-    if (existsSync(file)) writeFileSync(file, withoutRecipes(readFileSync(file, 'utf8')))
+    if (existsSync(file)) writeFileSync(file, fromEditable(withoutRecipes(toEditable(readFileSync(file)))))
   }
 }
 

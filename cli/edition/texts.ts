@@ -4,7 +4,7 @@ import { join, posix } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { STUBS } from '#course/stubs/stub-tree.ts'
 import { JUNK_FILES } from '#kit/system/junk-files.ts'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF } from '#loading/lab-of.ts'
 
 /** The text of .gitignore. npm packs no file of this name, so an installed kit has none to copy. */
 export const IGNORED = ['node_modules/', '.cluster/', '.lab/', ...JUNK_FILES, ''].join('\n')

@@ -2,12 +2,14 @@
  * Puts an edition into a folder: an empty one, a fresh git repository, or one with an older edition and somebody's work in it. This work is
  * merged with the new edition as `npm run update` does it in a clone.
  */
+
 import { createHash } from 'node:crypto'
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import type { Exports } from '#course/migrate/homes.ts'
 import { backupFolder, HANDED_OUT, labNames, STUBS } from '#course/stubs/stub-tree.ts'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { renameSync } from '#kit/system/files.mjs'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
@@ -79,8 +81,8 @@ export function writeEdition(
   const merged = mergeVersions(
     { base, mine, target, exports },
     {
-      readTexts: (ids) => new Map([...ids].map((id) => [id, String(texts.get(id))])),
-      writeTexts: (written) => written.map(keep),
+      readTexts: (ids) => new Map([...ids].map((id) => [id, toEditable(Buffer.from(texts.get(id) ?? ''))])),
+      writeTexts: (written) => written.map((text) => keep(fromEditable(text))),
       // Of most files, only the hash of the old version is known.
       mergeTexts: () => undefined,
     },

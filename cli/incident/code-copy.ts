@@ -2,11 +2,13 @@
  * The player's copy of a component's code, in an incident of a component. It is made on request, so that nobody reads
  * an answer by accident.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import type { Bug } from '#incidents/components/bug.ts'
 import { listCode, readSolution } from '#incidents/components/read-bug.ts'
+import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { placesOf } from './places.ts'
@@ -31,7 +33,7 @@ export function changedCode(id: string, bug: Bug): Record<string, string> {
       throw new UsageError(
         `${relative('.', join(code, path))} is a new file. Remove it: the repair needs only the existing files.`,
       )
-    const text = readFileSync(join(code, path), 'utf8').replaceAll('\r\n', '\n')
+    const text = decodeText(readFileSync(join(code, path))).replaceAll('\r\n', '\n')
     if (text !== originalOf(path, bug)) changed[path] = text
   }
   return changed

@@ -7,10 +7,12 @@
  *
  * Source: `sigs.k8s.io/yaml` (YAMLToJSON); `go-yaml/yaml` v2 (resolve.go, readerc.go).
  */
+
 import { readFileSync } from 'node:fs'
 import { loadAll } from 'js-yaml'
 import { describeError } from './contracts/log.ts'
 import { UPSTREAM_SCHEMA } from './upstream-yaml.ts'
+import { decodeValidText } from './valid-text.ts'
 
 /**
  * Every error names the file.
@@ -26,18 +28,10 @@ export function loadConfigFile<Config>(path: string, kind: string, parse: (text:
     throw new Error(`Cannot read the ${kind} ${path}. Is the path right? ${describeError(cause)}`, { cause })
   }
   try {
-    return parse(decodeText(bytes))
+    return parse(decodeValidText(bytes, 'It'))
   } catch (cause) {
     throw new Error(`${path} is not a valid ${kind}. ${describeError(cause)}`, { cause })
   }
-}
-
-/** UTF-8, unless a byte order mark says UTF-16. */
-export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes
-  const encoding =
-    first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
-  return new TextDecoder(encoding).decode(bytes)
 }
 
 /**

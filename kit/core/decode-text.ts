@@ -1,10 +1,10 @@
-/** Decodes text files. UTF-16 has a byte-order mark. Text that is not valid UTF-8 is decoded as Windows-1252. */
+/** The one way from the bytes of a user's file to its text. */
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
+
+/**
+ * Decodes UTF-8, or UTF-16 if a byte-order mark says so (WHATWG Encoding, "decode"). An invalid byte becomes U+FFFD, so
+ * a source file with a stray byte in a comment still runs. For a file in which each letter counts, use `decodeValidText`.
+ */
 export function decodeText(bytes: Uint8Array): string {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes)
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes)
-  }
+  return legacyHookDecode(bytes)
 }

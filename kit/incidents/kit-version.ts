@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/junk-files.ts'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF } from '#loading/lab-of.ts'
 
 /** An edition has its solutions packed. So this file of it has the version of the kit that it was made from. */
 export const VERSION_FILE = 'kit/incidents/kit-version.txt'

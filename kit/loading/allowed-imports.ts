@@ -1,7 +1,7 @@
 /** What a learner's file may import when it is graded. The checker refuses the rest, and the terminal warns of it. */
 import { isBuiltin } from 'node:module'
 import { posix } from 'node:path'
-import { LAB_OF } from './component-sources.ts'
+import { LAB_OF } from './lab-of.ts'
 
 /**
  * @param importer the path under the lab's `src`, written with `/`

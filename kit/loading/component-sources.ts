@@ -13,17 +13,8 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { WITHOUT_EDITOR_PATHS } from './bundle.mjs'
 import { withCallRecords } from './call-records.ts'
 import { withEnding } from './import-endings.ts'
+import { LAB_OF } from './lab-of.ts'
 import { completedFile, solutionFile, whoseFile } from './whose-file.ts'
-
-/** The lab that builds a component: the folder in `labs/` and `solutions/` by the component's name in imports. */
-export const LAB_OF = {
-  etcd: '01-etcd-raft',
-  apiserver: '02-apiserver',
-  scheduler: '03-scheduler',
-  controllers: '04-controllers',
-  kubelet: '05-kubelet',
-  proxy: '06-kube-proxy',
-} as const
 
 /** As Vite's `resolve.alias` takes it. */
 export interface ComponentAlias {

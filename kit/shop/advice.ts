@@ -33,7 +33,7 @@ const SYNTAX_MISTAKES: readonly Slip[] = [
  * @param manifest the file, if the command has read it. Otherwise, it is empty.
  */
 export function adviceFor(errors: string, manifest: string): string | undefined {
-  const lines = manifest.split(/\r?\n/).map((line) => line.replace(/^\uFEFF/, '').replace(/(^| )#.*/, ''))
+  const lines = manifest.split(/\r?\n/).map((line) => line.replace(/(^| )#.*/, ''))
   const isRefused = /unknown field|error parsing|error validating|cannot unmarshal|is invalid/.test(errors)
   return (
     findMistake(lines, SILENT_MISTAKES) ??

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF } from '#loading/lab-of.ts'
 import { BUNDLER } from '../judge-program.ts'
 import type { Isolation } from '../sandbox/isolate.ts'
 import { readAnswer } from '../sandbox/read-answer.ts'

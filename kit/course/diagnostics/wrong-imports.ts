@@ -1,6 +1,8 @@
 /** The line to write, if an import has a wrong path or is missing. */
+
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { componentOf, type Exports, exportsOf, findHome, hasExport, readExports } from '../migrate/homes.ts'
 import { type Binding, bindingsOf, printImports } from '../stubs/import-text.ts'
@@ -20,7 +22,7 @@ export function importsToWrite(root: string, file: string, message: string): str
   const path = WRONG_PATH.exec(message)?.slice(1).find(Boolean)
   const name = UNKNOWN_NAME.exec(message)?.slice(1).find(Boolean)
   if (!path && !name) return []
-  const text = readFileSync(join(root, file), 'utf8')
+  const text = decodeText(readFileSync(join(root, file)))
   const wrong = bindingsOf(text).filter(({ specifier, local }) => specifier === path || local === name)
   if (name && wrong.length === 0 && !message.includes(' is not a ')) {
     wrong.push({ specifier: '#kit/', name, local: name, isType: false })
@@ -46,7 +48,7 @@ function importableFrom(root: string, file: string): Exports {
   const exports = new Map([...readExports(root)].filter(([specifier]) => isOfLab(specifier)))
   for (const path of listFiles(join(root, 'labs', lab, 'src'))) {
     const other = `labs/${lab}/src/${path}`
-    const text = readFileSync(join(root, other), 'utf8')
+    const text = decodeText(readFileSync(join(root, other)))
     if (other === file || !other.endsWith('.ts') || findSyntaxError(text)) continue
     const relative = posix.relative(posix.dirname(file), other)
     exports.set(relative.startsWith('.') ? relative : `./${relative}`, exportsOf(text))

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as schemas from '#kit/api/schemas/schema-texts.ts'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF } from '#loading/lab-of.ts'
 import { viewCode, viewStyle } from '../raft-trace/trace-view-files.ts'
 
 /** Their texts, by path from the root. */

@@ -22,8 +22,6 @@ export interface LessonPlayer {
   close(): void
 }
 
-const UTF_16 = 'Your file is saved as UTF-16. Only the lessons can read that, so choose UTF-8 in your editor.'
-
 export function createLessonPlayer(root: string): LessonPlayer {
   const connection = new LessonConnection<TextToPlay>(processStarter(root, 'play-program.ts', STUCK_AFTER_SECONDS))
   const codes = new Map<string, ChapterCode>()
@@ -47,9 +45,7 @@ export function createLessonPlayer(root: string): LessonPlayer {
     }
     const source = sourceOf(code, chapter, lesson, decodeText(bytes).replaceAll('\r\n', '\n'))
     const outcome = await connection.play({ chapter, lesson, text: source.text })
-    const isUtf16 = bytes[0] === 0xff || bytes[0] === 0xfe
-    if (!isUtf16 || 'problem' in outcome) return { ...outcome, source }
-    return { ...outcome, notes: [...outcome.notes, { text: UTF_16, lines: [] }], source }
+    return { ...outcome, source }
   }
 
   return { play, close: () => connection.close() }

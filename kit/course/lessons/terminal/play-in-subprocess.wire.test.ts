@@ -65,10 +65,9 @@ it('waits at a breakpoint for as long as it takes, and ends silent code only wit
   expect(await silentSecondsWith('')).toBeLessThan(Number.POSITIVE_INFINITY)
 })
 
-it('reads UTF-16 with the line ends of Windows, and asks for UTF-8', async () => {
+it('reads UTF-16 with the line ends of Windows', async () => {
   const played = await play(Buffer.from(`\uFEFF${right.replaceAll('\n', '\r\n')}`, 'utf16le'))
   expect(hasPassed(played)).toBe(true)
-  expect(played).toMatchObject({ notes: [{ text: expect.stringContaining('UTF-8') }] })
 })
 
 it('says so if the file is gone', async () => {

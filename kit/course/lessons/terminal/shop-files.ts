@@ -30,7 +30,7 @@ export function openManifest(root: string, id: string): ManifestFile {
   function write(text: string): string {
     const before = readText(root, path)
     const copy = freeCopyPath(root, id)
-    if (before) writeFiles(root, [[copy, before]])
+    if (before) writeFiles(root, [[copy, readFileSync(join(root, path))]])
     writeFiles(root, [[path, text]])
     return `\`${path}\` has a new text.${before ? ` The old one is in \`${copy}\`.` : ''}`
   }

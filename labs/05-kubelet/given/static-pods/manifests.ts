@@ -3,12 +3,14 @@
  *
  * Source: kubernetes `pkg/kubelet/config/{file,common}.go`.
  */
+
 import { createHash } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Pod, Stored } from '#kit/api/objects.ts'
-import { decodeText, parseConfig } from '#kit/config-file.ts'
+import { parseConfig } from '#kit/config-file.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { decodeValidText } from '#kit/valid-text.ts'
 import { NOT_IN_API } from './marks.ts'
 
 const CONFIG = 'kubernetes.io/config'
@@ -34,7 +36,7 @@ export async function readManifests(directory: string, options: ManifestOptions)
   const pods = new Map<string, Stored<Pod>>()
   for (const file of files) {
     try {
-      const text = decodeText(await readFile(join(directory, file)))
+      const text = decodeValidText(await readFile(join(directory, file)), 'The file')
       const pod = await staticPod(parseConfig(text, { lastKeyCounts: true }), file, options)
       const key = `${pod.metadata.namespace}/${pod.metadata.name}`
       if (pods.has(key)) throw new Error(`an earlier file has the pod ${key} already`)
