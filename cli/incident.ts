@@ -35,7 +35,7 @@ import { relative } from 'node:path'
 import { writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { oneOf, UsageError } from '#course/terminal/usage-error.ts'
 import { CODE_FOLDERS } from '#incidents/components/bug.ts'
-import { movesToCheck, seedOf } from '#incidents/hand-in.ts'
+import { movesToCheck, RULES, rulesAfterReset, seedOf } from '#incidents/hand-in.ts'
 import type { Incident } from '#incidents/incident.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { parseDuration } from '#kit/go-duration.ts'
@@ -109,12 +109,13 @@ async function openWithSeed(incident: Incident, asked: number | undefined): Prom
   const isServed = previous === incident && (await control('save')) !== undefined
   const savedSeed = readSaved(incident.id)?.seed
   const seed = asked ?? savedSeed ?? randomInt(1, 100_000)
-  const game = gameOf(incident, { incident: incident.id, seed, moves: [] })
+  const game = gameOf(incident, { incident: incident.id, seed, moves: [], rules: RULES })
   if (seed !== savedSeed || !isServed) {
     if ((await stopServer()) && previous && previous !== incident)
       console.log(`Incident ${numberOf(previous)} is stopped. npm run incident ${numberOf(previous)} continues it.`)
     if (seed !== savedSeed) clearSaved(incident.id)
-    await serve(game, movesToCheck(incident, readSaved(incident.id) ?? game.saved))
+    const saved = readSaved(incident.id) ?? game.saved
+    await serve(game, { ...saved, moves: movesToCheck(incident, saved) })
   }
   printReport(incident, seed, game.scenario, ownCommands(game))
 }
@@ -122,7 +123,7 @@ async function openWithSeed(incident: Incident, asked: number | undefined): Prom
 async function reset(game: Game): Promise<number> {
   await withLock(async () => {
     await stopServer()
-    await serve(game, [])
+    await serve(game, { ...game.saved, moves: [], rules: rulesAfterReset(game.incident, game.saved.rules) })
   })
   const code = game.bug ? ', with the code as it is in your copy' : ''
   console.log(`Incident ${numberOf(game.incident)} has started again${code}. The same KUBECONFIG works.`)

@@ -38,7 +38,8 @@ export async function createGrader(root: string, isolation: Isolation, bounds: B
     if (!solved) return { status: isCutShort ? 'needs a look' : 'not solved', reasons: problems }
     if (mutant === undefined) return { status: 'solved', reasons: problems }
     parts ??= readKitParts(root)
-    const step = await testStep(root, mutant.split('/')[0]!, code, { parts, isolation, bounds })
+    const repair = { code, rules: handIn.rules ?? 1 }
+    const step = await testStep(root, mutant.split('/')[0]!, repair, { parts, isolation, bounds })
     if (step.status === 'passed') return { status: 'solved', reasons: [] }
     return {
       status: 'needs a look',

@@ -36,7 +36,7 @@ beforeAll(async () => {
 it('passes the moves of a repair, and refuses a move that no player can make', async () => {
   const run = await start(pending, 5)
   await run.run(Object.values(run.scenario.repairs)[0]!)
-  const handIn = { incident: pending.id, seed: 5, moves: run.moves }
+  const handIn = { incident: pending.id, seed: 5, moves: run.moves, rules: RULES }
   expect(await grade(pending, handIn)).toEqual({ status: 'solved', reasons: [] })
   expect(await grade(pending, { ...handIn, moves: [{ type: 'heal' }] })).toEqual({
     status: 'not solved',
@@ -45,7 +45,7 @@ it('passes the moves of a repair, and refuses a move that no player can make', a
   expect(await grade(pending, { ...handIn, code: { [bug.path]: '' } })).toMatchObject({ status: 'not solved' })
 })
 
-it('keeps a hand-in of release e8ec336a solved that binds cluster-admin, and refuses its moves today', async () => {
+it('keeps a hand-in of release e8ec336a solved that binds cluster-admin, and refuses its moves under the rules 2', async () => {
   const text = readFileSync(`${root}/kit/incidents/hand-in-e8ec336a.fixture.json`, 'utf8')
   const handIn = parseHandIn(JSON.parse(text))
   const incident = INCIDENTS.find(({ id }) => id === handIn.incident)!
@@ -53,7 +53,7 @@ it('keeps a hand-in of release e8ec336a solved that binds cluster-admin, and ref
     status: 'solved',
     reasons: [expect.stringContaining('rules of an earlier version')],
   })
-  expect(await grade(incident, parseHandIn({ ...handIn, rules: RULES }))).toEqual({
+  expect(await grade(incident, parseHandIn({ ...handIn, rules: 2 }))).toEqual({
     status: 'not solved',
     reasons: [expect.stringContaining('may do anything with every resource')],
   })

@@ -1,16 +1,23 @@
 /** Runs the tests of a step on mended code. The checker and `npm run incident -- check` both demand that they pass. */
 import { join } from 'node:path'
 import { readCatalog } from '#course/catalog.ts'
+import { failsOnlyNewerTests } from '#incidents/components/newer-tests.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
 import { onlySteps } from '../grade/merge.ts'
 import { type JudgingOptions, judgeSubmission } from '../judge/judge-submission.ts'
 import type { StepGrade } from '../shared/results.ts'
 
-/** @param code the files that differ from the solutions, by paths such as `03-scheduler/cache.ts` */
+export interface Repair {
+  /** The files that differ from the solutions, by paths such as `03-scheduler/cache.ts`. */
+  readonly code: Readonly<Record<string, string>>
+  /** The version of the rules under which the game was played. */
+  readonly rules: number
+}
+
 export async function testStep(
   root: string,
   id: string,
-  code: Readonly<Record<string, string>>,
+  { code, rules }: Repair,
   options: JudgingOptions,
 ): Promise<StepGrade> {
   const labs = onlySteps(readCatalog(root), (step: { id: string }) => step.id === id)
@@ -20,6 +27,8 @@ export async function testStep(
   const grades: StepGrade[] = []
   await judgeSubmission({ labs: new Map([[name, files]]) }, labs, options, (lab) => grades.push(...lab.steps))
   const grade = grades[0]!
+  const isExcused = grade.status === 'wrong' && failsOnlyNewerTests(id, grade.failed ?? [], rules)
+  if (isExcused && grade.passed + grade.failed!.length === grade.total) return { ...grade, status: 'passed' }
   // A repair is judged as a whole, so it is not enough that the step passes with our code for the other steps.
   const detail = 'They fail because of a change in the code of another step.'
   return grade.otherFault ? { ...grade, status: 'wrong', points: 0, detail } : grade

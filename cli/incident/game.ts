@@ -13,12 +13,12 @@ import { changedCode } from './code-copy.ts'
 import { numberOf, whileShowing } from './messages.ts'
 import { OPENED, type Opened, placesOf } from './places.ts'
 import { runProgram } from './run-program.ts'
-import { writeSaved } from './saves.ts'
+import { type Saved, writeSaved } from './saves.ts'
 
 export interface Game {
   readonly incident: Incident
   readonly scenario: IncidentScenario
-  readonly saved: HandIn
+  readonly saved: Saved
   readonly bug: Bug | undefined
 }
 
@@ -28,7 +28,7 @@ export function openedIncident(): Incident | undefined {
   return INCIDENTS.find(({ id }) => id === opened?.incident)
 }
 
-export function gameOf(incident: Incident, saved: HandIn): Game {
+export function gameOf(incident: Incident, saved: Saved): Game {
   if (needsCode(incident) && !hasBugs(root))
     throw new UsageError(`Incident ${numberOf(incident)} cannot start. ${WHY_NO_CODE}`)
   const { scenario } = scenarioOf(incident, saved.seed)
@@ -45,10 +45,10 @@ export function codeToRun({ incident, bug }: Game): Pick<HandIn, 'code'> {
   return bug ? { code: { [bug.path]: bug.source, ...changedCode(incident.id, bug) } } : {}
 }
 
-/** Starts the server with these moves. The caller holds the lock, and has stopped the previous server. */
-export async function serve(game: Game, moves: HandIn['moves']): Promise<void> {
+/** Starts the server with this save. The caller holds the lock, and has stopped the previous server. */
+export async function serve(game: Game, saved: Saved): Promise<void> {
   const { incident, scenario } = game
-  const saved = { ...game.saved, moves }
+  const { moves } = saved
   // These files come first, so that `reset` finds the incident if it cannot be continued.
   writeSaved(saved)
   writeJsonFile(OPENED, { incident: incident.id } satisfies Opened)

@@ -26,7 +26,8 @@ const tell = (outcome: TaskResult) => new Promise((resolve) => process.send!(out
 const giveUp = () => process.exit(1)
 
 async function carryOut(task: Task): Promise<void> {
-  const run = await replay(INCIDENTS.find(({ id }) => id === task.incident)!, task.seed, task.moves)
+  const incident = INCIDENTS.find(({ id }) => id === task.incident)!
+  const run = await replay(incident, task.seed, task.moves, { rules: task.rules })
   if (task.do === 'serve') {
     return serveIncident(run, () => {
       process.off('disconnect', giveUp)

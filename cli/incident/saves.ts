@@ -1,23 +1,27 @@
 /**
- * What is saved of an incident: its seed, the moves, the number of hints, and the player's copy of the code.
+ * What is saved of an incident: its seed, its rules, the moves, the number of hints, and the player's copy of the code.
  *
  * Guarantee: a damaged file costs only itself, and the player's code is never deleted.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { relative } from 'node:path'
 import { readJsonFile, writeJsonFile } from '#cluster/data/cluster-directory.ts'
-import { type HandIn, isSeed, parseHandIn } from '#incidents/hand-in.ts'
+import { type HandIn, isSeed, parseHandIn, RULES, RULES_OF_OLD_SAVES } from '#incidents/hand-in.ts'
 import { renameSync } from '#kit/system/files.mjs'
 import { placesOf } from './places.ts'
 
+export interface Saved extends HandIn {
+  readonly rules: number
+}
+
 /** Undefined if the incident was never begun. Damaged moves are set aside: the result then has only the seed. */
-export function readSaved(id: string): HandIn | undefined {
+export function readSaved(id: string): Saved | undefined {
   const places = placesOf(id)
   if (!existsSync(places.saved)) return withoutMoves(id, readJsonFile(places.seed))
   const text = readFileSync(places.saved, 'utf8')
   try {
-    const { seed, moves } = parseHandIn(JSON.parse(text))
-    return { incident: id, seed, moves }
+    const { seed, moves, rules = RULES_OF_OLD_SAVES } = parseHandIn(JSON.parse(text))
+    return { incident: id, seed, moves, rules }
   } catch {
     // Earlier versions kept the seed only at the beginning of this file.
     const [, seedInText] = /"seed":\s*(\d+)\s*,/.exec(text) ?? []
@@ -30,7 +34,7 @@ export function readSaved(id: string): HandIn | undefined {
   }
 }
 
-export function writeSaved(saved: HandIn): void {
+export function writeSaved(saved: Saved): void {
   const places = placesOf(saved.incident)
   mkdirSync(places.folder, { recursive: true, mode: 0o700 })
   writeJsonFile(places.seed, saved.seed)
@@ -49,8 +53,8 @@ export function readHintCount(id: string): number {
   return typeof count === 'number' && count > 0 ? count : 0
 }
 
-function withoutMoves(incident: string, seed: unknown): HandIn | undefined {
-  return isSeed(seed) ? { incident, seed, moves: [] } : undefined
+function withoutMoves(incident: string, seed: unknown): Saved | undefined {
+  return isSeed(seed) ? { incident, seed, moves: [], rules: RULES } : undefined
 }
 
 /** Returns the new path, for a message. */

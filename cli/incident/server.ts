@@ -9,12 +9,12 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { MAX_PLAYED_MS } from '#incidents/check.ts'
-import type { HandIn } from '#incidents/hand-in.ts'
 import type { Run } from '#incidents/start.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiRequest, ApiResponse } from '#kit/contracts/apiserver.ts'
 import { createCredentials, kubeconfigText } from './credentials.ts'
 import { KUBECONFIG, placesOf } from './places.ts'
+import type { Saved } from './saves.ts'
 import { serveCluster } from './serve-cluster.ts'
 
 /** The answer to `/incident/…` is a line of JSON for each of these. */
@@ -32,7 +32,7 @@ const TIME_IS_UP = 'this incident has run for too long. Check it, or start it ag
 
 /** Resolves when the incident has ended. */
 export async function serveIncident(run: Run, onReady: () => void): Promise<void> {
-  const { cluster, incident, seed } = run
+  const { cluster, incident, seed, rules } = run
   const places = placesOf(incident.id)
   const leftMs = () => MAX_PLAYED_MS - RESERVE_MS - (cluster.elapsedMs - run.beganMs)
   let askedMs = Date.now()
@@ -46,7 +46,8 @@ export async function serveIncident(run: Run, onReady: () => void): Promise<void
   async function save(): Promise<void> {
     // This waits until the present move has ended.
     await cluster.run(0)
-    if (isWanted()) writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves } satisfies HandIn)
+    if (isWanted())
+      writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves, rules } satisfies Saved)
     else isOpen = false
   }
 

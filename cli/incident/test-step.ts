@@ -9,10 +9,11 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 export async function testStep(
   step: string,
   code: Readonly<Record<string, string>>,
+  rules: number,
 ): Promise<{ status: string; detail: string }> {
   const loader = pathToFileURL(join(root, 'kit/loading/register.mjs')).href
   const program = join(root, 'checker/incidents/test-step-program.ts')
   const running = promisify(execFile)(process.execPath, ['--import', loader, program], { cwd: root })
-  running.child.stdin!.end(JSON.stringify({ step, code }))
+  running.child.stdin!.end(JSON.stringify({ step, repair: { code, rules } }))
   return JSON.parse((await running).stdout)
 }

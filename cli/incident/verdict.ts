@@ -1,6 +1,6 @@
 /** The commands `check` and `give-up`. `check` demands all that the checker demands of the hand-in. */
 import { describeBug, describeFailedStep } from '#incidents/components/bug.ts'
-import { movesToCheck, RULES } from '#incidents/hand-in.ts'
+import { movesToCheck } from '#incidents/hand-in.ts'
 import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { keepHandIn } from '#incidents/progress.ts'
@@ -24,7 +24,7 @@ export async function check(game: Game): Promise<number> {
     printProblems(allProblems)
     return 1
   }
-  const file = keepHandIn('.', { ...handIn, kitVersion: kitVersion(repositoryRoot), rules: RULES })
+  const file = keepHandIn('.', { ...handIn, kitVersion: kitVersion(repositoryRoot) })
   console.log(`\n${paint.good('Solved.')}`)
   if (bug) await giveUp(game)
   else printMarkdown(debrief, ownCommands(game))
@@ -47,9 +47,9 @@ export async function giveUp(game: Game): Promise<number> {
   return 0
 }
 
-async function problemsInStep({ scenario }: Game, code: Readonly<Record<string, string>>): Promise<string[]> {
+async function problemsInStep({ scenario, saved }: Game, code: Readonly<Record<string, string>>): Promise<string[]> {
   const { step } = scenario.debrief
-  const { status, detail } = await whileShowing('running the tests of the code', testStep(step, code))
+  const { status, detail } = await whileShowing('running the tests of the code', testStep(step, code, saved.rules))
   return status === 'passed' ? [] : [describeFailedStep(step, detail)]
 }
 

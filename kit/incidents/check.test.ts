@@ -140,7 +140,8 @@ describe('the cluster of an incident', () => {
 it('passes a hand-in of release df213787', async () => {
   const text = readFileSync(new URL('hand-in-df213787.fixture.json', import.meta.url), 'utf8')
   const { incident, seed, moves } = parseHandIn(JSON.parse(text))
-  expect(await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)).toEqual({ solved: true, problems: [] })
+  const verdict = await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules: 1 })
+  expect(verdict).toEqual({ solved: true, problems: [] })
 })
 
 describe.each(INCIDENTS)('the commands that the incident $id shows', (incident) => {
@@ -190,7 +191,7 @@ describe.each([
   const saves: (HandIn & { readonly pods: readonly string[] })[] = JSON.parse(text)
 
   it.each(saves)('has the same pods and nodes in $incident $seed', async ({ incident, seed, moves, pods }) => {
-    const { cluster } = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)
+    const { cluster } = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules: 2 })
     const describePod = ({ metadata, spec, status }: Pod) => `${metadata?.name} ${spec?.nodeName} ${status?.phase}`
     expect(cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)
   })

@@ -5,10 +5,9 @@
  * Guarantee: only moves that a player can make are played. No hand-in ends a fault by itself.
  */
 import type { Move } from '#simulation/moves.ts'
-import type { ClusterOptions } from '#simulation/parts.ts'
 import { RULES } from './hand-in.ts'
 import { type Incident, TooManyRights, Unsolved } from './incident.ts'
-import { type Run, start } from './start.ts'
+import { type Run, type RunOptions, start } from './start.ts'
 
 export interface IncidentVerdict {
   readonly solved: boolean
@@ -28,25 +27,21 @@ export async function check(
   incident: Incident,
   seed: number,
   moves: unknown,
-  options?: ClusterOptions,
+  options?: RunOptions,
 ): Promise<IncidentVerdict> {
   return verdictOf(async () => {
     const run = await replay(incident, seed, moves, options)
     await run.scenario.check(run)
-  })
+  }, options?.rules)
 }
 
-/**
- * Runs the check on this very cluster, which is of no use afterwards.
- *
- * @param rules the version under which the moves were played. What was solved then stays solved.
- */
-export function judge(run: Run, rules = RULES): Promise<IncidentVerdict> {
-  return verdictOf(() => run.scenario.check(run), rules)
+/** Runs the check on this very cluster, which is of no use afterwards. */
+export function judge(run: Run): Promise<IncidentVerdict> {
+  return verdictOf(() => run.scenario.check(run), run.rules)
 }
 
 /** Throws `Unsolved` for moves that no player can make, and for a run that is too long. */
-export async function replay(incident: Incident, seed: number, moves: unknown, options?: ClusterOptions): Promise<Run> {
+export async function replay(incident: Incident, seed: number, moves: unknown, options?: RunOptions): Promise<Run> {
   if (!Array.isArray(moves)) throw new Unsolved('The moves are not a list.')
   if (moves.length > MAX_MOVES) throw tooLong(`${MAX_MOVES} moves`)
   const run = await start(incident, seed, options)

@@ -14,12 +14,19 @@ export interface HandIn {
   readonly code?: Readonly<Record<string, string>>
   /** Of the kit that has made it: see `kit-version.ts`. Hand-ins of earlier releases name none. */
   readonly kitVersion?: string
-  /** The version of the rules under which it was played. Default: 1. */
+  /** The version of the rules under which it was played. Default: 1 in a hand-in, and 2 in a save. */
   readonly rules?: number
 }
 
-/** Since version 2, no service account may get more rights than it needs. */
-export const RULES = 2
+/**
+ * The version of the rules for a new game. A game keeps its version until it starts again.
+ *
+ * 2. No service account may get more rights than it needs.
+ * 3. The components are those of every simulated cluster. `earlier-rules.ts` has what earlier games need instead.
+ */
+export const RULES = 3
+/** A save that names no rules has these. */
+export const RULES_OF_OLD_SAVES = 2
 
 const MAX_SEED = 2 ** 31 - 1
 const CODE_PATH = /^0[1-6]-[a-z-]+(\/[a-z0-9-]+)+\.ts$/
@@ -62,4 +69,9 @@ export function parseHandIn(value: unknown): HandIn {
  */
 export function movesToCheck({ kind }: Pick<Incident, 'kind'>, { moves }: Pick<HandIn, 'moves'>): readonly Move[] {
   return kind === 'component' ? [] : moves
+}
+
+/** The rules of a game that starts again. The player's code stays, and so it keeps the rules that it was written for. */
+export function rulesAfterReset({ kind }: Pick<Incident, 'kind'>, rules: number): number {
+  return kind === 'component' ? rules : RULES
 }

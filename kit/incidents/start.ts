@@ -1,28 +1,30 @@
 /**
  * Starts an incident on a simulated cluster of its own.
  *
- * Guarantee: the incident, the seed and the player's moves decide the whole run.
+ * Guarantee: the incident, the seed, the version of the rules and the player's moves decide the whole run.
  */
 import type { CoreEvent } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { yamlText } from '#kit/yaml.ts'
-import { startKubelet } from '#kubelet/given/kubelet.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import type { Fault, Move } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
-import { kubeletOptions, type StartComponent } from '#simulation/programs.ts'
 import { seededRandom } from '#simulation/seeded-entropy.ts'
 import { createTerminal, type Terminal, type TerminalOptions } from '#simulation/terminal/terminal.ts'
 import { createContainerShell } from './container-shell.ts'
+import { earlierCluster } from './earlier-rules.ts'
+import { RULES } from './hand-in.ts'
 import type { Incident, IncidentScenario, IncidentStage } from './incident.ts'
 import { Timeline } from './timeline.ts'
 import { Traffic } from './traffic.ts'
 import { trafficCommand } from './traffic-command.ts'
 
-/** Saved moves name pods and nodes, and were first recorded with a scheduler that did not spread pods by default. */
-const DEFAULTS: ClusterOptions = { leaderElection: false, journalLimit: 5_000, spreadsByDefault: false }
-/** The generated names also depend on every request of a kubelet. */
-const kubelet: StartComponent = (context) => startKubelet({ ...kubeletOptions(context), isLegacy: true })
+const DEFAULTS: ClusterOptions = { leaderElection: false, journalLimit: 5_000 }
+
+export interface RunOptions extends ClusterOptions {
+  /** The version of the rules. Default: that of a new game. */
+  readonly rules?: number | undefined
+}
 
 /** What this seed makes of the incident. No cluster is started. */
 export function scenarioOf(incident: Incident, seed: number): { cause: string; scenario: IncidentScenario } {
@@ -41,26 +43,29 @@ export function seedFor(incident: Incident, cause: string, from = 1): number {
 }
 
 /** Resolves when the trouble has begun. */
-export async function start(incident: Incident, seed: number, options: ClusterOptions = {}): Promise<Run> {
+export async function start(incident: Incident, seed: number, options: RunOptions = {}): Promise<Run> {
   const run = await prepare(incident, seed, options)
   await run.begin()
   return run
 }
 
 /** The cluster is still empty. A page begins to draw it before it calls `begin`. */
-export async function prepare(incident: Incident, seed: number, options: ClusterOptions = {}): Promise<Run> {
+export async function prepare(incident: Incident, seed: number, options: RunOptions = {}): Promise<Run> {
   const { cause, scenario } = scenarioOf(incident, seed)
-  const components = { kubelet, ...scenario.cluster?.components, ...options.components }
+  const { rules = RULES, ...chosen } = options
+  const earlier = rules < 3 ? earlierCluster(incident) : {}
+  const components = { ...earlier.components, ...scenario.cluster?.components, ...chosen.components }
   const containerShell = createContainerShell(() => cluster)
-  const allOptions = { ...DEFAULTS, ...scenario.cluster, ...options, components, containerShell, seed }
+  const allOptions = { ...DEFAULTS, ...earlier, ...scenario.cluster, ...chosen, components, containerShell, seed }
   const cluster: SimulatedCluster = await createCluster(allOptions)
-  return new Run(incident, cause, scenario, cluster)
+  return new Run(incident, cause, scenario, cluster, rules)
 }
 
 /** An incident that is being played, on a cluster of its own. */
 export class Run implements IncidentStage {
   readonly incident: Incident
   readonly seed: number
+  readonly rules: number
   readonly cause: string
   readonly scenario: IncidentScenario
   readonly cluster: SimulatedCluster
@@ -71,8 +76,9 @@ export class Run implements IncidentStage {
   beganMs = 0
   #firstMove = 0
 
-  constructor(incident: Incident, cause: string, scenario: IncidentScenario, cluster: SimulatedCluster) {
+  constructor(incident: Incident, cause: string, scenario: IncidentScenario, cluster: SimulatedCluster, rules: number) {
     this.incident = incident
+    this.rules = rules
     this.seed = cluster.seed
     this.cause = cause
     this.scenario = scenario

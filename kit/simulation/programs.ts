@@ -50,7 +50,7 @@ function schedulerWith(profile: Profile, { ignoresStartTimes = false } = {}): St
   }
 }
 
-/** The scheduler with which incidents and the oldest links were recorded. */
+/** The scheduler with which earlier games of incidents and the oldest links were recorded. */
 export const startSchedulerWithoutSpreading: StartComponent = schedulerWith(
   { ...DEFAULT_PROFILE, args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } } },
   { ignoresStartTimes: true },

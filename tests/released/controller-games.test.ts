@@ -18,7 +18,8 @@ const text = readFileSync(new URL('controller-games-2ad227ea.fixture.json', impo
 const { handIns, link }: { handIns: HandIn[]; link: string } = JSON.parse(text)
 
 it.each(handIns)('a hand-in still solves $incident', { timeout: 120_000 }, async ({ incident, seed, moves }) => {
-  expect(await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)).toEqual({ solved: true, problems: [] })
+  const verdict = await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules: 2 })
+  expect(verdict).toEqual({ solved: true, problems: [] })
 })
 
 it('a link to the playground still ends with five replicas and one completed Job', async () => {

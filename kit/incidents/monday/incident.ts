@@ -60,7 +60,7 @@ If you prefer files to variables, put their paths into \`CURRENCY_FILE\` and \`P
         'Secret with `secretRef`. Run several replicas, with a `readinessProbe` that has `httpGet`. A container ' +
         'gets its variables only when it starts, so a new setting needs `kubectl rollout restart`.',
     ],
-    cluster: { images: { [IMAGE]: shopProgram(shop) }, spreadsByDefault: true },
+    cluster: { images: { [IMAGE]: shopProgram(shop) } },
     routes: [{ name: 'orders', expect: 'prices in', everyMs: 250, send: (cluster) => customers.visit(cluster) }],
     setUp: async () => {},
     check: (stage) => check(stage, shop, customers),

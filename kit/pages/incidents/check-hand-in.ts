@@ -25,8 +25,8 @@ export async function run(handIn: HandIn, host: Pick<Host, 'define'>): Promise<C
   const { INCIDENTS } = await import('#incidents/list.ts')
   const { judge, replay } = await import('#incidents/check.ts')
   const { debriefText } = await import('#incidents/debrief.ts')
-  const replayed = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)
+  const replayed = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules })
   // The check spoils the cluster.
   const debrief = debriefText(replayed)
-  return { ...(await judge(replayed, rules)), debrief }
+  return { ...(await judge(replayed)), debrief }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseGame } from './parse-game.ts'
+import { parseGame, rulesOf } from './parse-game.ts'
 
 const code = { '03-scheduler/cache.ts': '// my work' }
 const empty = { moves: [], hints: 0 }
@@ -16,4 +16,13 @@ it.each([{ moves: null }, { moves: [7] }, { hints: 'x' }, { solved: true }])('ke
 
 it.each(['', '{"moves":[', 'null', '[]'])('begins anew with %j', (text) => {
   expect(parseGame(text)).toEqual({ game: empty, isDamaged: true })
+})
+
+it.each([
+  [{}, 3],
+  [{ moves: [{ type: 'wait', ms: 1 }] }, 2],
+  [{ code }, 2],
+  [{ code, rules: 3 }, 3],
+])('plays %j under the rules %i', (entry, rules) => {
+  expect(rulesOf(parseGame(JSON.stringify(entry)).game)).toBe(rules)
 })

@@ -1,7 +1,7 @@
 /** Reads what the browser has kept of an incident with one seed. A damaged part costs only itself. */
-import type { HandIn } from '#incidents/hand-in.ts'
+import { type HandIn, RULES, RULES_OF_OLD_SAVES } from '#incidents/hand-in.ts'
 
-export interface SavedGame extends Pick<HandIn, 'moves' | 'code'> {
+export interface SavedGame extends Pick<HandIn, 'moves' | 'code' | 'rules'> {
   /** How many hints were shown. */
   readonly hints: number
   /** In a ticket: the text of the editor. */
@@ -16,6 +16,7 @@ const IS_WHOLE: Readonly<Record<string, (part: unknown) => boolean>> = {
   moves: areMoves,
   code: (code) => isObject(code) && Object.values(code).every((text) => typeof text === 'string'),
   hints: (count) => typeof count === 'number' && count >= 0,
+  rules: (version) => typeof version === 'number',
   manifest: (text) => typeof text === 'string',
   solved: (handIn) => isObject(handIn) && areMoves(handIn.moves),
 }
@@ -26,6 +27,11 @@ export function parseGame(text = '{}'): { game: SavedGame; isDamaged: boolean } 
   const parts = Object.entries(stored)
   const whole = parts.filter(([name, part]) => !Object.hasOwn(IS_WHOLE, name) || IS_WHOLE[name]!(part))
   return { game: { ...EMPTY, ...Object.fromEntries(whole) }, isDamaged: whole.length < parts.length }
+}
+
+export function rulesOf({ rules, moves, code }: SavedGame): number {
+  const isBegun = moves.length > 0 || code !== undefined
+  return rules ?? (isBegun ? RULES_OF_OLD_SAVES : RULES)
 }
 
 function parseJson(text: string): unknown {

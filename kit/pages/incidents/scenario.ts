@@ -8,7 +8,7 @@ import { history, trafficCommand } from '#incidents/traffic-command.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
 import type { CreateScenario } from '../cluster/scenario.ts'
 
-export type Game = Pick<HandIn, 'incident' | 'seed'>
+export type Game = Pick<HandIn, 'incident' | 'seed' | 'rules'>
 export type Briefing = Pick<IncidentScenario, 'report' | 'hints' | 'mutant' | 'namespace'> & {
   readonly files: readonly string[]
   /** The step whose tests mended code must pass. */
@@ -58,7 +58,7 @@ export const createScenario: CreateScenario<Game> = (game, tell) => {
     namespace,
     files,
     async create(seed) {
-      current = await prepare(incident, seed)
+      current = await prepare(incident, seed, { rules: game.rules })
       return current.cluster
     },
     setUp: () => current.begin(),

@@ -6,7 +6,7 @@
  */
 import MarkdownIt from 'markdown-it'
 import { type Bug, describeBug } from '#incidents/components/bug.ts'
-import { type HandIn, movesToCheck, RULES, seedOf } from '#incidents/hand-in.ts'
+import { type HandIn, movesToCheck, rulesAfterReset, seedOf } from '#incidents/hand-in.ts'
 import type { Incident } from '#incidents/incident.ts'
 import type { Moment } from '../../cluster/messages.ts'
 import { Screen } from '../../cluster/page/screen.ts'
@@ -17,7 +17,7 @@ import { storageProblem } from '../../saved-work/page/storage.ts'
 import { loadJson, startProgram } from '../../workers/page/start-worker.ts'
 import type { Checked } from '../check-hand-in.ts'
 import type { IncidentCode } from '../incident-pages.ts'
-import type { SavedGame } from '../parse-game.ts'
+import { rulesOf, type SavedGame } from '../parse-game.ts'
 import type { Briefing, IncidentNews, IncidentRequest, RouteState } from '../scenario.ts'
 import { createCodeCopy } from './code-copy.ts'
 import { lastSeed, readGame, rememberSeed, repairGame, saveGame } from './saved-game.ts'
@@ -39,7 +39,8 @@ const seedText =
   `${1 + Math.floor(Math.random() * 99_999)}`
 const seed = seedOf(seedText)
 const saved = () => readGame(incident, seed)
-const save = (changes: Partial<SavedGame>) => saveGame(incident, seed, changes)
+let rules = rulesOf(saved())
+const save = (changes: Partial<SavedGame>) => saveGame(incident, seed, { ...changes, rules })
 const markdown = new MarkdownIt()
 const screen = new Screen({ onNews: (news) => act(news as IncidentNews), onFrame: ({ nowMs }) => void refresh(nowMs) })
 const briefed = runInWorker<Briefing>(SCENARIO, { incident, seed })
@@ -96,13 +97,14 @@ function startCluster(): void {
     seed,
     files: Object.fromEntries(files),
     moment: moves.length > 0 ? { seed, moves } : undefined,
-    scenario: { chunk: 'incidents', module: SCENARIO, input: { incident, seed } },
+    scenario: { chunk: 'incidents', module: SCENARIO, input: { incident, seed, rules } },
   })
   // After a replay, the screen would stay paused.
   screen.ask({ do: 'pace', speed: 1 }).catch(() => {})
 }
 
 function restart(): void {
+  rules = rulesAfterReset({ kind }, rules)
   save({ moves: [] })
   for (const id of ['verdict', 'debrief']) part(id).replaceChildren()
   screen.terminal.print('The incident starts again.\n', 'note')
@@ -129,7 +131,7 @@ async function handIn(): Promise<HandIn> {
     () => {},
   )
   const { moves, code } = saved()
-  return { incident, seed, moves, ...(code && { code }), kitVersion, rules: RULES }
+  return { incident, seed, moves, ...(code && { code }), kitVersion, rules }
 }
 
 async function check(): Promise<void> {
@@ -148,7 +150,7 @@ async function check(): Promise<void> {
 async function problemInStep(code: Record<string, string>): Promise<string | undefined> {
   say('', 'Running the tests of the code …')
   const { solutions } = await loadJson<IncidentCode>('incident-code')
-  return testStep((await briefed).step, { ...solutions, ...code })
+  return testStep((await briefed).step, { ...solutions, ...code }, rules)
 }
 
 function saySolved(text: string): void {
