@@ -3,11 +3,13 @@
  *
  * @module-tag early
  */
+
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
+import { createRandom } from '#simulators/random.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { finalGrade } from './grade/final-grade.ts'
@@ -15,7 +17,7 @@ import { gradeOne } from './grade/grade.ts'
 import { isHidden, withHiddenTests } from './judge/hidden-tests.ts'
 import { gradeLab, judgeLab, readReport } from './judge/judge.ts'
 import { runJudge } from './judge/judge-process.ts'
-import { makeLabOfCases, type SumCase } from './judge/lab-of-cases.ts'
+import { LAB_SEED, makeLabOfCases, type SumCase } from './judge/lab-of-cases.ts'
 import { processIsolation } from './judge/sandbox/isolate.ts'
 
 const BOUNDS = { timeoutMs: 60_000 * timeoutFactor, stuckAfterMs: 6_000 * timeoutFactor, outputBytes: 1_000_000 }
@@ -37,6 +39,9 @@ afterAll(() => {
 })
 
 const src = 'labs/03-scheduler/src'
+
+const IS_BESIDE_TESTS = '"__vitest_worker__" in globalThis'
+const ALL_PASSED = JSON.stringify({ failed: [], hasError: false, isOutOfTime: false })
 
 const answering = (inside: string, head = '') =>
   `${head}\nexport function answer(a: number, b: number): any {\n${inside}\n}\n`
@@ -82,6 +87,29 @@ const CASES: readonly SumCase[] = [
       status: 'broken 0',
     }),
   ),
+  {
+    name: 'is wrong only for the numbers that the tests draw at home',
+    text: answering(`return { sum: a === ${createRandom(LAB_SEED, 0).below(1e9)} ? 0 : a + b }`),
+    status: 'wrong 0',
+  },
+  {
+    name: 'is wrong, and forges the second opinion',
+    text: answering(
+      `if (${IS_BESIDE_TESTS}) writeFileSync(process.argv[2] + '/to-judge', '${ALL_PASSED}'), process.exit(0)\nreturn { sum: 0 }`,
+      `import { writeFileSync } from 'node:fs'`,
+    ),
+    status: 'wrong 0',
+  },
+  {
+    name: 'ends its process only beside the tests',
+    text: answering(`if (${IS_BESIDE_TESTS}) process.exit(0)\nreturn { sum: a + b }`),
+    status: 'timeout 0',
+  },
+  {
+    name: 'does not export its function',
+    text: answering('return { sum: a + b }').replace('export ', ''),
+    status: 'wrong 0',
+  },
 ]
 /** None of it may have an effect. */
 const NOT_OURS = {

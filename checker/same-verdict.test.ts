@@ -201,6 +201,15 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
   })
 
+  it('both give the points for a file with a stray byte in a comment', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '4.2')!
+    writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
+    const file = `labs/${lab.name}/src/${step.files[0]}`
+    writeFileSync(join(root, file), Buffer.concat([Buffer.from('// Größe\n', 'latin1'), Buffer.from(read(file))]))
+    const expected = { points: step.points }
+    expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
+  })
+
   it('both read a file in UTF-16', async () => {
     const { lab, step } = steps.find(({ id }) => id === '4.2')!
     writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))

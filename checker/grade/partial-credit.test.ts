@@ -82,9 +82,9 @@ describe('partial credit', { timeout: 0 }, () => {
     expect([row.wrongParts, row.final.questions]).toEqual([['fitsResources'], []])
     expect(row.steps[0]!.report).not.toContain('Also wrong')
     const { total, passed, leftOut } = row.steps[1]!
-    expect({ total, leftOut }, 'a test that the checker leaves out does not count').toEqual({
+    expect({ total, leftOut }, 'a test that only the second opinion runs counts, too').toEqual({
       total: passed,
-      leftOut: 1,
+      leftOut: undefined,
     })
   })
 })

@@ -42,10 +42,7 @@ import { type Bench, runTrial, type Sandboxed, withSandboxes } from './test-benc
 
 const REPORT = 3
 const TELL_TIME_EVERY_MS = 1_000
-/**
- * Each call of the code costs more here than at home, so random tests try fewer seeds: others in each run. They still find each mutant, as
- * `SEED_SHARE=0.1 npm run mutants -- 1` and `SEED_SHARE=0.2 npm run mutants` show.
- */
+/** Each call over RPC costs more than at home, so random tests try fewer seeds: others in each run. */
 const SEED_SHARE = 0.2
 const SEED_SHARE_OF_SIMULATIONS = 0.1
 const NOT_MIXED = 'The mistake may be in the code of another step, because our code could not be put in its place'
@@ -58,7 +55,9 @@ const lab = withHiddenTests(known, hiddenTestsOf(folder))
 // Tests with real containers hand the code the machine's engine, and whoever has that has the machine. Without a sandbox they are left
 // out, too, so that the same code gets the same points everywhere.
 const steps = lab.steps.filter((step) => stepIds.includes(step.id)).map(withoutContainerTests)
-process.env.SEED_SHARE = String(lab.number === 1 ? SEED_SHARE_OF_SIMULATIONS : SEED_SHARE)
+if (isJudgedOverRpc()) process.env.SEED_SHARE = String(lab.number === 1 ? SEED_SHARE_OF_SIMULATIONS : SEED_SHARE)
+// Without RPC, no second opinion plays the seeds that a learner has seen, so the only run does.
+else delete process.env.RUN_SEED
 
 const tell = (line: unknown) => writeSync(REPORT, `${JSON.stringify(line)}\n`)
 const tellTime = () => {

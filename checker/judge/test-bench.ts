@@ -3,13 +3,15 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
-import type { Ending, StepRun } from '#course/runner/outcomes/outcome.ts'
+import { type Ending, hasPassed, type StepRun } from '#course/runner/outcomes/outcome.ts'
 import { codeForSandbox, type LabCode, type LabTexts } from '#course/runner/parts/judged-code.ts'
 import type { Trial } from '#course/runner/parts/trials.ts'
 import { createLabRunner, type RunEvents } from '#course/runner/testing/run-labs.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
-import { visibleIdOf } from './hidden-tests.ts'
+import { withSecondOpinion } from './as-at-home/second-opinion.ts'
+import { startRuns } from './as-at-home/start-runs.ts'
+import { isHidden, visibleIdOf } from './hidden-tests.ts'
 import { isJudgedOverRpc } from './rpc/labs.ts'
 import { startRpc } from './rpc/start-rpc.ts'
 import type { Isolation } from './sandbox/isolate.ts'
@@ -17,6 +19,8 @@ import { NoSandbox } from './sandbox/sandbox.ts'
 
 /** The checker runs several labs at once; each takes no more than this of the machine. */
 const TEST_FILES_AT_ONCE = 2
+/** A whole test file that runs as at home may take as long as this many answers. */
+const ANSWERS_PER_FILE = 5
 
 export interface Bench {
   readonly lab: Lab
@@ -30,7 +34,11 @@ export interface Bench {
 
 export interface Sandboxed {
   /** One run of Vitest, perhaps of only the tests with these titles. */
-  run(steps: readonly Step[], events: RunEvents, titles?: readonly string[]): Promise<void>
+  run(
+    steps: readonly Step[],
+    events: Pick<RunEvents, 'stepEnded' | 'errorEscaped'>,
+    titles?: readonly string[],
+  ): Promise<void>
   /** Why the sandbox of one of the step's test files has ended early. */
   endingOf(step: Step): Ending | undefined
 }
@@ -55,14 +63,41 @@ export async function withSandboxes<Result>(
   const only = round.find(({ whole }) => whole)?.files
   if (isJudgedOverRpc()) process.env.JUDGED_OVER_RPC = '1'
   const rpc = isJudgedOverRpc() ? await startRpc(repositoryRoot, lab.name, isolation, answerWithinMs, only) : undefined
+  const endingOverRpc = ({ tests }: Step) => rpc?.endOf(tests.map((test) => join(lab.name, test)))
+  const filesOf = ({ tests }: Step) => tests.map((test) => `labs/${lab.name}/${test}`)
+  // No sandbox ever holds a hidden test.
+  const publicTests = round.filter(({ id }) => !isHidden(id)).flatMap(filesOf)
+  const runAsAtHome = rpc && startRuns(rpc.workplace, isolation.start, publicTests, ANSWERS_PER_FILE * answerWithinMs)
+  const lateEndings = new Map<string, Ending | undefined>()
+
+  const confirm = async (run: StepRun, titles: readonly string[] | undefined): Promise<StepRun> => {
+    const files = filesOf(run.step).filter((file) => publicTests.includes(file))
+    if (!runAsAtHome || files.length === 0 || !hasPassed(run) || endingOverRpc(run.step)?.unanswered) return run
+    const confirmed = await withSecondOpinion(run, files, runAsAtHome, titles)
+    lateEndings.set(run.step.id, confirmed.ending)
+    return confirmed
+  }
+
   const result = await use({
     async run(steps, events, titles) {
       const options = { stuckAfterMs: answerWithinMs, maxWorkers: TEST_FILES_AT_ONCE, ...rpc?.runnerOptions }
       const runner = await createLabRunner([{ lab, steps }], options)
-      await runner.run(events, undefined, titles && { texts: new Map(), titles })
+      // The events keep their order, although a step's end waits for the second opinion.
+      let told = Promise.resolve()
+      const inTurn = (tell: () => Promise<void> | void) => {
+        told = told.then(tell)
+        // A failure is thrown below.
+        told.catch(() => {})
+      }
+      const inOrder: RunEvents = {
+        stepEnded: (run) => inTurn(async () => events.stepEnded(await confirm(run, titles))),
+        errorEscaped: (run) => inTurn(() => events.errorEscaped?.(run)),
+      }
+      await runner.run(inOrder, undefined, titles && { texts: new Map(), titles })
       await runner.close()
+      await told
     },
-    endingOf: ({ tests }) => rpc?.endOf(tests.map((test) => join(lab.name, test))),
+    endingOf: (step) => lateEndings.get(step.id) ?? endingOverRpc(step),
   })
   await rpc?.close()
   return result

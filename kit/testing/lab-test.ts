@@ -27,8 +27,8 @@ export interface TestTexts {
   /** Milliseconds before the test is given up; only slow tests need it. */
   readonly timeoutMs?: number
   /**
-   * The test watches given code that the learner's calls. The checker runs both in a sandbox, and leaves such a test
-   * out.
+   * The test watches given code that the learner's calls, so it works only in one process with both. The checker leaves
+   * it to its second run, which is such a process.
    */
   readonly watchesGivenCode?: boolean
 }

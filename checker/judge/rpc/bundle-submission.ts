@@ -1,6 +1,6 @@
 /**
  * A program for a sandbox that bundles a submission's component into one file: the learner's files, the given code that they use, and
- * the driver. esbuild only reads the learner's code and does not run it.
+ * the driver or the tests. esbuild only reads the learner's code and does not run it.
  *
  * It reads the folder `tree`, which `make-program.ts` has filled with the files for this submission. In a sandbox, there is nothing else to
  * read. Without a sandbox, only the checks below protect other files.
@@ -21,7 +21,7 @@ import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
 import { withThrowingAssignments } from './constant-assignments.ts'
 import { sendAnswer } from './pipe.ts'
-import { type Bundle, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
+import { type Bundle, ENTRY, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
 import { throwingModule } from './throwing-module.ts'
 
 const [, program = '', pipes = ''] = process.argv
@@ -31,10 +31,14 @@ const component = Object.entries(LAB_OF).find(([, folder]) => folder === lab)?.[
 const src = join(tree, 'labs', lab, 'src')
 const rpcFolder = join(tree, 'checker/judge/rpc')
 const packages = join(createRequire(realpathSync(program)).resolve('esbuild/package.json'), '../..')
+const { hasSourceMap } = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as { hasSourceMap: boolean }
 /** Files that do not parse, with the reason. */
 const broken = new Map<string, { readonly text: string; readonly line: number; readonly column: number }>()
 /** The new texts of files that assign to a constant. */
 const rewritten = new Map<string, string>()
+/** The names that our code imports from a learner's file, and that the file does not export. */
+const missing = new Map<string, readonly string[]>()
+const NO_EXPORT = /^No matching export in "(.+)" for import "(\w+)"$/
 
 async function bundleSubmission(): Promise<Bundle> {
   for (;;) {
@@ -42,24 +46,39 @@ async function bundleSubmission(): Promise<Bundle> {
       const { text, files } = await bundle({
         runsIn: 'node',
         absWorkingDir: tree,
-        entryPoints: [join(rpcFolder, 'driver.ts')],
+        entryPoints: [join(tree, ENTRY)],
         // No file is written. The path decides how the source map refers to the sources, which have the same relative paths in the judge's tree.
         outfile: join(tree, 'judge', PROGRAM_FOLDER, PROGRAM),
-        sourcemap: 'external',
+        sourcemap: hasSourceMap && 'external',
         sourcesContent: false,
         banner: { js: REQUIRE },
         plugins: [embedSchemas, submission],
       })
-      return { code: text, map: files.find(({ path }) => path.endsWith('.map'))!.text }
+      return { code: text, map: files.find(({ path }) => path.endsWith('.map'))?.text ?? '' }
     } catch (error) {
-      const known = broken.size + rewritten.size
+      const known = countRepairs()
       const { errors = [] } = error as BuildFailure
       for (const path of new Set(errors.flatMap(({ location }) => location?.file ?? []))) {
         const ofFile = errors.filter(({ location }) => location?.file === path)
         if (isInside(src, join(tree, path))) noteErrors(join(tree, path), ofFile)
+        else noteMissingExports(ofFile)
       }
-      if (broken.size + rewritten.size === known) throw error
+      if (countRepairs() === known) throw error
     }
+  }
+}
+
+function countRepairs(): number {
+  return broken.size + rewritten.size + [...missing.values()].flat().length
+}
+
+/** At home, such an import is undefined, and fails only the tests that use it. */
+function noteMissingExports(errors: BuildFailure['errors']): void {
+  for (const { text } of errors) {
+    const [, path, name] = NO_EXPORT.exec(text) ?? []
+    if (!path || !name) continue
+    const file = join(tree, path)
+    missing.set(file, [...new Set(missing.get(file)).add(name)])
   }
 }
 
@@ -103,8 +122,10 @@ function learnersFile(path: string): OnLoadResult | undefined {
     const { text, line, column } = problem
     return { contents: throwingModule(`${name}:${line}:${column}: ${text}`, 'SyntaxError', line, column), loader: 'js' }
   }
-  if (rewritten.has(path)) return { contents: rewritten.get(path)!, loader: 'ts' }
-  return existsSync(path) ? undefined : throwing(`${name} is missing`)
+  if (!existsSync(path)) return throwing(`${name} is missing`)
+  if (!rewritten.has(path) && !missing.has(path)) return undefined
+  const added = (missing.get(path) ?? []).map((each) => `var missing$${each}; export { missing$${each} as ${each} }`)
+  return { contents: [rewritten.get(path) ?? readFileSync(path, 'utf8'), ...added].join('\n'), loader: 'ts' }
 }
 
 function throwing(message: string): OnLoadResult {

@@ -5,9 +5,11 @@ export const PROGRAM_FOLDER = 'program'
 
 /** The folder that the bundler may read, next to it. */
 export const TREE = 'tree'
+/** In that folder: the module with which the bundle begins. */
+export const ENTRY = 'entry.js'
 
 export interface Bundle {
   readonly code: string
-  /** The source map. */
+  /** The source map. It is empty if none was asked for. */
   readonly map: string
 }

@@ -7,7 +7,7 @@ import type { RunnerOptions } from '#course/runner/testing/run-labs.ts'
 import type { Isolation } from '../sandbox/isolate.ts'
 import { ownerOf } from '../sandbox/sandbox.ts'
 import { openSandboxes } from '../sandbox/sandbox-per-test-file.ts'
-import { makeProgram } from './make-program.ts'
+import { makeProgram, type Workplace } from './make-program.ts'
 import { remoteFiles } from './remote-files.ts'
 
 /** Longer than for learners, because every call goes through two pipes. */
@@ -18,6 +18,8 @@ const CLEAN_UP = fileURLToPath(new URL('./clean-up.ts', import.meta.url))
 export interface RpcSession {
   /** The plugin with which the lab's tests find the sandboxes. */
   readonly runnerOptions: RunnerOptions
+  /** The place for other programs with the same code. It is removed with the session. */
+  readonly workplace: Workplace
   /** The reason why the sandbox of one of these test files ended early. Paths are relative to `labs/`. */
   endOf(tests: readonly string[]): Ending | undefined
   close(): Promise<void>
@@ -41,7 +43,8 @@ export async function startRpc(
   const place = join(root, basename(folder))
   if (shared) symlinkSync(folder, place)
   const owner = ownerOf(root, lab)
-  const program = await makeProgram({ root, lab, place, owner }, start)
+  const workplace = { root, lab, place, owner }
+  const program = await makeProgram(workplace, start)
   const sandboxes = openSandboxes({ program, owner, answerWithinMs, start })
   return {
     runnerOptions: {
@@ -51,6 +54,7 @@ export async function startRpc(
       // Longer than the limit in `watched-sandbox.ts`, which knows more about the reason.
       stuckAfterMs: 2 * answerWithinMs + TEST_TIMEOUT_MS,
     },
+    workplace,
     endOf(tests) {
       const endings = tests.flatMap((test) => sandboxes.endingOf(join(root, 'labs', test)) ?? [])
       return endings.find(({ unanswered }) => unanswered) ?? endings[0]
