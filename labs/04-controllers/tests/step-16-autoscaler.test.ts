@@ -129,7 +129,6 @@ describe('the proposed number', () => {
         'A Deployment was just scaled from 2 to 10, and only 2 of its pods exist. They use 100 %, then 50 %. The target is 50 %.',
       rule: 'Two pods at twice the target need four. If their usage is right, the 10 that somebody wanted stay.',
       source: 'kubernetes pkg/controller/podautoscaler/replica_calculator.go: GetResourceReplicas (readyPodCount)',
-      watchesGivenCode: true,
     },
     () => {
       const target = { type: 'Utilization', averageUtilization: 50 }
