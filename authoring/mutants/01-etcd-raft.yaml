@@ -502,7 +502,7 @@
   hint: readRecords
   mistake: Treats damage in the middle of the file as an incomplete last record, and silently loses everything after it.
   file: wal/record.ts
-  find: if (isBlank(bytes, end)) break
+  find: if (isBlank(bytes, end) && hasBlankSector(bytes, offset + HEADER_BYTES, end)) break
   replace: if (end > 0) break
 - step: "1.4"
   name: believes-a-damaged-length
@@ -583,6 +583,18 @@
   file: wal/record.ts
   find: isBlank(bytes, offset + HEADER_BYTES)
   replace: isBlank(bytes, offset + HEADER_BYTES + 1)
+- step: "1.4"
+  name: drops-a-damaged-last-record
+  mistake: Takes one wrong bit in the last record for an interrupted write, and silently loses a confirmed write.
+  file: wal/record.ts
+  find: " && hasBlankSector(bytes, offset + HEADER_BYTES, end)"
+  replace: ""
+- step: "1.4"
+  name: drops-what-follows-a-blank-sector
+  mistake: Takes a sector of zeros in the middle of the file for its end, and loses the records after it.
+  file: wal/record.ts
+  find: "isBlank(bytes, end) && "
+  replace: ""
 - step: "1.5"
   name: forgets-the-compacted-term
   hint: forgetUpTo

@@ -2,14 +2,12 @@
  * A disk in memory with a capacity, errors and crashes, as a test sets them.
  *
  * It keeps two states: the written one and the synced one. A crash makes a new disk from the synced state and a random part of the rest:
- * single pages of unsynced writes, and files that were created, renamed or removed in an unsynced directory.
+ * single sectors of unsynced writes, and files that were created, renamed or removed in an unsynced directory.
  */
 import { dirname } from 'node:path'
 import type { Disk, DiskFile } from '#etcd/given/wal/disk.ts'
+import { SECTOR_BYTES } from '#etcd/given/wal/sectors.ts'
 import type { Random } from './random.ts'
-
-/** Writes reach a disk in pieces of this size, in any order. Small, so that small tests tear. */
-const PAGE_BYTES = 16
 
 interface Content {
   bytes: Buffer
@@ -176,11 +174,11 @@ function usedBytes(bytes: Buffer): number {
 
 function survivor({ bytes, synced }: Content, random: Random): Buffer {
   const whole = Buffer.from(random.chance(0.5) ? bytes : synced)
-  for (let page = 0; page < whole.length; page += PAGE_BYTES) {
-    const end = Math.min(page + PAGE_BYTES, whole.length)
+  for (let start = 0; start < whole.length; start += SECTOR_BYTES) {
+    const end = Math.min(start + SECTOR_BYTES, whole.length)
     const source = random.chance(0.5) ? bytes : synced
-    whole.fill(0, page, end)
-    whole.set(source.subarray(page, end), page)
+    whole.fill(0, start, end)
+    whole.set(source.subarray(start, end), start)
   }
   return whole
 }

@@ -170,6 +170,10 @@ steps:
           Return `Math.max(commitIndex, Math.min(leaderCommit, lastConfirmed))`.
   - id: "1.4"
     title: Write-ahead log
+    changed:
+      2.0.0: >-
+        `readRecords` reports a last record with a wrong payload as damage, unless the payload has a sector of zeros
+        (`hasBlankSector`).
     points: 10
     hours: 3.5
     files: [wal/record.ts, wal/replay.ts, server/handle-ready.ts]
@@ -192,13 +196,13 @@ steps:
         plan: >-
           For each record, check the header first, because a damaged length looks like a file that ends too early. Then
           check that the payload is all there, and then its checksum. A wrong checksum is an interrupted write only if
-          just zeros follow the part that is wrong.
+          just zeros follow the part that is wrong. A wrong payload must also have a sector of zeros.
         recipe: >-
           `Buffer.from(file.buffer, file.byteOffset, file.byteLength)` has `readUInt32LE`. Loop while `offset +
           HEADER_BYTES <= file.length`. Check the header's checksum, then end the loop if the payload would end after
           the file, then check the payload's checksum. For a wrong checksum, ask `isBlank` from the end of the part that
-          is wrong: true ends the loop, and false returns `{ ok: false, offset, reason }`. After the loop, `validBytes`
-          is `offset`.
+          is wrong, and for a payload also `hasBlankSector`, from its start to its end. If they say yes, end the loop.
+          Otherwise, return `{ ok: false, offset, reason }`. After the loop, `validBytes` is `offset`.
       replay:
         question: >-
           The log has entries 1 to 5, and the next record has entry 3. How long is the log afterwards? And what happens
@@ -623,7 +627,7 @@ steps:
     hours: 2
     star: true
     files: [raft/membership.ts]
-    size: { functions: 3, lines: 16 }
+    size: { functions: 3, lines: 17 }
     tests: [tests/step-13-membership.test.ts, tests/scenarios-step-13-membership.test.ts]
     hints:
       mayChangeMembers:

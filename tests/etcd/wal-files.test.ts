@@ -202,7 +202,6 @@ describe('every byte', () => {
       const names = await segments(disk)
       const incomplete: string[] = []
       for (const flipped of names) {
-        const isLast = flipped === names.at(-1)
         const { length } = await disk.read(`/data/wal/${flipped}`)
         for (let bit = 0; bit < 8 * length; bit++) {
           const damaged = await copied(disk, (name, content) => {
@@ -210,8 +209,7 @@ describe('every byte', () => {
             return content
           })
           const result = await found(damaged)
-          if (!isLast && result !== 'refuses' && result !== 5)
-            incomplete.push(`${flipped}, bit ${bit & 7} of byte ${bit >> 3}`)
+          if (result !== 'refuses' && result !== 5) incomplete.push(`${flipped}, bit ${bit & 7} of byte ${bit >> 3}`)
         }
       }
       expect(incomplete, 'logs without their last entries that are not refused').toEqual([])
@@ -241,9 +239,10 @@ describe('a crash', () => {
           })
           let acknowledged = 0
           const work = async () => {
-            const { wal } = await open(disk)
+            const { wal } = await open(disk, { segmentBytes: 2600 })
             for (let index = 1; index <= 8; index++) {
-              await wal.append({ entries: [entry(index)] })
+              // A record of several sectors can be torn.
+              await wal.append({ entries: [{ ...entry(index), data: 'x'.repeat(1100 + (number % 64)) }] })
               acknowledged = index
             }
             await wal.append({ snapshot: { index: 6, term: 1, voters: ['a'], learners: [] }, entries: [] })

@@ -636,15 +636,16 @@ labTest(
         appendRequest({ term: 5, prevLogIndex, prevLogTerm, entries: sent, readRound: 3 }),
       )
 
+      const { accepted, readRound, matchIndex, rejectedIndex } = onlyMessage(raft.outbox, 'AppendResponse')
       expectEqual(result, prevLogIndex <= equalUpTo, 'the result')
-      const bringsNews = result && last > equalUpTo
+      // etcd ignores the entries of a request that begins before the commit index, and confirms only that index.
+      const confirmsCommitted = prevLogIndex < commitIndex && matchIndex === commitIndex
+      const bringsNews = result && last > equalUpTo && !confirmsCommitted
       expectEqual(terms(raft.log.entries), bringsNews ? terms(ofLeader.slice(0, last)) : held, 'the terms in the log')
       expectEqual(raft.stableIndex, bringsNews ? Math.min(stableIndex, equalUpTo) : stableIndex, 'stableIndex')
       expectEqual(raft.electionElapsed, 0, 'electionElapsed')
       expectEqual(raft.commitIndex, commitIndex, 'commitIndex')
-      const { accepted, readRound, matchIndex, rejectedIndex } = onlyMessage(raft.outbox, 'AppendResponse')
-      // Committed entries are equal to the leader's, so it is true, too, to confirm all of them.
-      const confirmed = matchIndex === commitIndex ? Math.max(last, commitIndex) : last
+      const confirmed = confirmsCommitted ? commitIndex : last
       const indexes = result
         ? { matchIndex: confirmed, rejectedIndex: 0 }
         : { matchIndex: 0, rejectedIndex: prevLogIndex }

@@ -104,11 +104,37 @@ describe('readRecords', () => {
       source: 'etcd server/storage/wal/decoder.go, isTornEntry',
     },
     () => {
-      for (let written = 0; written < 15; written++) {
+      for (let written = 0; written <= 12; written++) {
         for (const length of [30, 130]) {
           noteInput(`a file of ${length} bytes: one record, ${written} of the 15 bytes of the second one, and zeros`)
           const file = Buffer.concat([fileOf('one', 'two').subarray(0, 15 + written)], length)
           expect(reading(file)).toBe(`one | next at 15 of ${length}`)
+        }
+      }
+      for (const sector of [1, 2, 3]) {
+        noteInput(
+          `the second record reaches into the fourth sector of 512 bytes, and sector ${sector + 1} has only zeros`,
+        )
+        const file = fileOf('one', 'x'.repeat(2021)).fill(0, sector * 512, (sector + 1) * 512)
+        expect(reading(file)).toBe('one | next at 15 of 2048')
+      }
+    },
+  )
+
+  labTest(
+    'reports a wrong bit in the last record',
+    {
+      scenario: 'The last record was written, synced and confirmed. Later, one bit of its payload has changed.',
+      rule: 'A crash leaves sectors of zeros, and changes no single bits. A wrong payload without such a sector is damage.',
+      source: 'etcd server/storage/wal/decoder.go, isTornEntry',
+    },
+    () => {
+      for (const length of [30, 130]) {
+        for (const byte of [27, 28, 29]) {
+          noteInput(`byte ${byte} is wrong, the records end at 30, and the file has ${length - 30} zeros after them`)
+          const file = Buffer.concat([fileOf('one', 'two')], length)
+          file[byte]! ^= 1
+          expect(reading(file)).toBe('damaged at 15')
         }
       }
     },
@@ -149,6 +175,11 @@ describe('readRecords', () => {
         {
           what: 'zeros have replaced the second of three records',
           file: fileOf('one', 'two', 'six').fill(0, 15, 30),
+          offset: 15,
+        },
+        {
+          what: 'zeros have replaced the payload of the second of three records',
+          file: fileOf('one', 'two', 'six').fill(0, 27, 30),
           offset: 15,
         },
         {

@@ -51,11 +51,13 @@ describe('usableSnapshots', () => {
     { index: 40, term: 3 },
     { index: 30, term: 2 },
   ]
+  // etcd also demands that the commit index on disk covers the snapshot.
+  const committed = { hardState: { term: 3, votedFor: null, commitIndex: 400 }, entries: [] }
 
   labTest('are those with a record in the log, the newest first', story, () => {
     const records = [snapshotRecord(10, 1), wrote('1:k', 11), snapshotRecord(20, 1), snapshotRecord(30, 2)]
     noteInput({ found, records: records.map(describeRecord) })
-    expectSameItems(usableSnapshots(found, records), [found[0]!, found[2]!])
+    expectSameItems(usableSnapshots(found, [...records, committed]), [found[0]!, found[2]!])
     noteInput({ found, records: [] })
     expect(usableSnapshots(found, [])).toEqual([])
 
@@ -63,14 +65,19 @@ describe('usableSnapshots', () => {
     const files = [100, 9, 400, 30].map((index) => ({ index, term: 1, name: `${index}.snap` }))
     const all = [9, 30, 100, 100, 400].map((index) => snapshotRecord(index, 1))
     noteInput({ found: files.map(({ name }) => name), 'snapshot records': [9, 30, 100, 100, 400] })
-    expect(usableSnapshots(files, all).map(({ name }) => name)).toEqual(['400.snap', '100.snap', '30.snap', '9.snap'])
+    expect(usableSnapshots(files, [...all, committed]).map(({ name }) => name)).toEqual([
+      '400.snap',
+      '100.snap',
+      '30.snap',
+      '9.snap',
+    ])
   })
 
   labTest('need a record with their own term', story, () => {
     noteRule('One snapshot record must have both the index and the term of the file.')
     const records = [snapshotRecord(10, 1), snapshotRecord(40, 2), snapshotRecord(50, 3)]
     noteInput({ found, records: records.map(describeRecord) })
-    expect(usableSnapshots(found, records)).toEqual([{ index: 10, term: 1 }])
+    expect(usableSnapshots(found, [...records, committed])).toEqual([{ index: 10, term: 1 }])
   })
 })
 
@@ -151,6 +158,7 @@ describe('replayAfter', () => {
       const before = wrote('1:c 1:d 1:e', 3)
       const rows = [
         { start: [4, 1], named: [3, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
+        { start: [4, 1], named: [2, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [4, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [5, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 3], named: [4, 3], added: wrote(''), log: '' },
@@ -265,7 +273,9 @@ describe('obsoleteSegments', () => {
 
   labTest('are those that end before the snapshot does', story, () => {
     expect(obsolete(250), 'entry 250 is in the third file').toEqual([1, 100])
-    expect(obsolete(200), 'entry 200 is the first of the third file').toEqual([1, 100])
+    // If the entry is the first of its file, etcd keeps one file more.
+    expect(obsolete(200), 'entry 200 is the first of the third file').toBeOneOf([[1, 100], [1]])
+    expect(obsolete(201), 'entry 201 is the second of the third file').toEqual([1, 100])
     expect(obsolete(199), 'entry 199 is the last of the second file').toEqual([1])
     expect(obsolete(5000), 'the last file always stays').toEqual([1, 100, 200])
     expect(obsolete(0), 'no snapshot yet').toEqual([])
@@ -305,12 +315,16 @@ describe('dueSnapshot', () => {
   })
 
   labTest('keeps entries for followers that are a little behind', story, () => {
-    expectDue(10_000, 0, { compactIndex: 5_000 })
-    expectDue(30_000, 20_000, { compactIndex: 25_000 })
+    // After exactly snapshotCount entries, both answers are fine: etcd waits for one more.
+    expectDue(10_001, 0, { compactIndex: 5_001 })
+    expectDue(30_001, 20_000, { compactIndex: 25_001 })
     expectDue(31_234, 20_000, { compactIndex: 26_234 })
-    expectDue(10_000, 0, { compactIndex: 9_900 }, 100)
+    expectDue(10_001, 0, { compactIndex: 9_901 }, 100)
     noteRule('compactIndex is never below 0. The snapshot is due nevertheless.')
-    expectDue(10_000, 0, { compactIndex: 0 }, 15_000)
+    const early = dueSnapshot(10_001, 0, { snapshotCount: 10_000, catchUpEntries: 15_000 })
+    noteInput({ appliedIndex: 10_001, catchUpEntries: 15_000 })
+    // etcd's lowest index is 1.
+    expect(early?.compactIndex, 'compactIndex').toBeOneOf([0, 1])
   })
 })
 

@@ -291,14 +291,14 @@ describe('checkWritesOnce', () => {
     expectRefused(put('b'), remove('b'))
     expectRefused(put('x'), put('b'), remove('a', 'c'))
     expectRefused(remove('x'), remove('a', 'c'), put('b'))
-    expectRefused(remove('a', '\0'), put('z'))
+    expectRefused(remove('a', 'zz'), put('z'))
   })
 
   labTest('looks into nested transactions, at every depth', story, () => {
     noteRule('The writes of both branches of a nested transaction count against all other operations of the list.')
     expectRefused(put('a'), nested([put('b')], [put('a')]))
     expectRefused(nested([put('b'), put('a')]), put('a'))
-    expectRefused(nested([remove('a', '\0')]), put('z'))
+    expectRefused(nested([remove('a', 'zz')]), put('z'))
     expectRefused(nested([], [remove('x'), remove('a')]), put('a'))
     expectRefused(remove('a'), nested([put('b')], [put('a')]))
     expectRefused(nested([put('a')]), nested([], [put('a')]))

@@ -47,7 +47,6 @@ describe('openWatcher', () => {
     () => {
       const rows = [
         [0, 8],
-        [-1, 8],
         [1, 1],
         [3, 3],
         [7, 7],

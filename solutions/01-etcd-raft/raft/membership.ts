@@ -115,6 +115,8 @@ export function applyChange(raft: RaftState, change: MembershipChange): void {
     becomeFollower(raft, raft.term, null)
     return
   }
+  // A member that is gone cannot take over, so commands need not wait for it any longer.
+  if (change.kind === 'Remove' && change.member === raft.transferee) raft.transferee = null
   if (change.kind === 'Remove') delete raft.progress[change.member]
   else if (!raft.progress[change.member]) admitMember(raft, change.member)
   // After a removal, a majority may be smaller.

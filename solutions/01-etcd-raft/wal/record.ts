@@ -9,6 +9,7 @@
  * Source: etcd 3.5 `server/wal/decoder.go`.
  */
 import { crc32 } from 'node:zlib'
+import { hasBlankSector } from '#etcd/given/wal/sectors.ts'
 
 export const HEADER_BYTES = 12
 
@@ -37,11 +38,13 @@ export function encodeRecord(payload: Uint8Array): Uint8Array {
  * write or damage:
  *
  * - A crash interrupts only the last write. The header or the payload that was being written may then be cut off or
- *   wrong, and after that part there is nothing, or only zeros (`isBlank`). Return the records before it.
+ *   wrong, and after that part there is nothing, or only zeros (`isBlank`). A crash changes no single bits, so a
+ * payload
+ *   that it has left wrong also has a sector of zeros (`hasBlankSector`). Return the records before it.
  * - Anything else is damage. Return `ok: false` with the offset of the record.
  *
  * Example: one bit changes in the length of the second of three records, which now seems to reach beyond the end of the
- * file. That is damage.
+ * file. That is damage. So is one wrong bit in the payload of the last record, which may have been confirmed.
  *
  * @lab 1.4 Distinguish an interrupted write from damage
  */
@@ -59,7 +62,7 @@ export function readRecords(file: Uint8Array): WalReading {
     if (end > bytes.length) break
     const payload = bytes.subarray(offset + HEADER_BYTES, end)
     if (crc32(payload) !== bytes.readUInt32LE(offset + 4)) {
-      if (isBlank(bytes, end)) break
+      if (isBlank(bytes, end) && hasBlankSector(bytes, offset + HEADER_BYTES, end)) break
       return { ok: false, offset, reason: 'the content of a record does not match its checksum' }
     }
     payloads.push(payload)

@@ -41,7 +41,7 @@ export class Write implements StoreWrite {
   }
 
   /**
-   * Shields green code: `nextKeyValue` may return the fields in any order, but checksums need the order in which a
+   * `nextKeyValue` may return the fields in any order, but checksums need the order in which a
    * snapshot restores them.
    */
   set({ key, createRevision, modRevision, version, value, lease }: KeyValue): void {

@@ -65,8 +65,8 @@ function dispatchToLeader(raft: RaftState, message: AppendResponse | ReadIndexRe
 }
 
 /**
- * Shields green code: keeps the promise to `nextIndexAfterConflict` that a conflict does not begin before the leader's
- * log. A follower that needs deleted entries is moved back here, so that it gets the snapshot.
+ * Handles an answer. `nextIndexAfterConflict` expects a conflict that does not begin before the leader's log. A
+ * follower that needs deleted entries is moved back here, so that it gets the snapshot.
  */
 function takeAppendResponse(raft: RaftState, response: AppendResponse): void {
   const { accepted, conflict, rejectedIndex } = response

@@ -68,7 +68,7 @@ export interface VoteResponse extends Envelope {
   readonly granted: boolean
 }
 
-/** "Would you vote for me in the next term?" The question changes nobody's term. Ongaro's thesis §9.6. */
+/** "Would you vote for me in the next term?" The question starts no new term. Ongaro's thesis §9.6. */
 export interface PreVoteRequest extends Envelope {
   readonly type: 'PreVoteRequest'
   readonly lastLogIndex: number

@@ -69,7 +69,7 @@ export function noteDone(raft: RaftState, ready: Ready): void {
 }
 
 /**
- * Shields green code: keeps the promise to `applyChange` that a change adds, promotes or removes a member. The entry
+ * Whether a change adds, promotes or removes a member. Only such a change goes to `applyChange`. The entry
  * that only gives a member a new address adds it again, in the role that it has.
  */
 function changesMembers({ voters, learners }: RaftState, { kind, member }: MembershipChange): boolean {

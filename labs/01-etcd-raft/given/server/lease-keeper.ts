@@ -103,8 +103,8 @@ export class LeaseKeeper {
   }
 
   /**
-   * Shields green code: keeps the promise that the lessor knows whether this member leads, also before the new role has
-   * reached the disk.
+   * The lessor, after it was told whether this member leads. It must know that before the new role has reached the
+   * disk.
    */
   #lessor(): Lessor {
     const { lessor, isLeader, clock } = this.#options

@@ -10,9 +10,10 @@
  * Source: etcd `server/storage/wal` (segment names; the first record has the checksum so far).
  */
 import { crc32 } from 'node:zlib'
-import { isFollowedByRecord, readRecords } from '#etcd/wal/record.ts'
+import { HEADER_BYTES, isBlank, isFollowedByRecord, readRecords } from '#etcd/wal/record.ts'
 import type { WalRecord } from '#etcd/wal/replay.ts'
 import { decodeWalRecord, type SegmentHeader } from '../transport/wire.ts'
+import { hasBlankSector } from './sectors.ts'
 
 export interface SegmentFile {
   readonly name: string
@@ -62,6 +63,10 @@ function readSegment({ name, bytes }: SegmentFile, isLast: boolean): SegmentRead
   const isTorn = !whole.ok && isLast && !isFollowedByRecord(bytes, whole.offset)
   const reading = isTorn ? readRecords(bytes.subarray(0, whole.offset)) : whole
   if (!reading.ok) throw damage(name, reading.offset, reading.reason)
+  // The next write overwrites whatever was not read, so a confirmed record must not be among it.
+  if (!isUnfinished(bytes, reading.validBytes)) {
+    throw damage(name, reading.validBytes, 'a record that was written completely does not match its checksum')
+  }
   const [first, ...records] = reading.payloads.map(decodeWalRecord)
   const header = first?.segment
   if (!header || segmentName(header) !== name) {
@@ -70,6 +75,16 @@ function readSegment({ name, bytes }: SegmentFile, isLast: boolean): SegmentRead
   const rest = first.hardState || first.snapshot ? [{ ...first, entries: [] }, ...records] : records
   const checksum = crc32(bytes.subarray(0, reading.validBytes))
   return { header, records: rest, validBytes: reading.validBytes, checksum }
+}
+
+/** Whether a part of the record at `offset` has never reached the disk: the file ends too early, or has zeros there. */
+function isUnfinished(bytes: Buffer, offset: number): boolean {
+  const start = offset + HEADER_BYTES
+  if (start > bytes.length) return true
+  const isHeaderRight = crc32(bytes.subarray(offset, offset + 8)) === bytes.readUInt32LE(offset + 8)
+  if (!isHeaderRight) return hasBlankSector(bytes, offset, start) || isBlank(bytes, start)
+  const end = start + bytes.readUInt32LE(offset)
+  return end > bytes.length || hasBlankSector(bytes, start, end)
 }
 
 function checkFollows(file: SegmentFile, header: SegmentHeader, before: SegmentReading, beforeFile: SegmentFile): void {

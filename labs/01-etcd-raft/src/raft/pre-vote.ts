@@ -3,7 +3,7 @@
  *
  * A disconnected member would increase its term once per election timeout. When it comes back, its high term would
  * force a healthy leader to step down. So it first asks: "Would you vote for me in the next term?" This question
- * changes no term and uses no vote. Only if a majority says yes does the member become a candidate.
+ * starts no new term and uses no vote. Only if a majority says yes does the member become a candidate.
  *
  * Safety does not depend on pre-vote: a wrong yes leads to an election, and elections are safe. Pre-vote avoids
  * elections that are not needed.

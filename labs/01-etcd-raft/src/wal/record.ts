@@ -38,11 +38,13 @@ export function encodeRecord(payload: Uint8Array): Uint8Array {
  * write or damage:
  *
  * - A crash interrupts only the last write. The header or the payload that was being written may then be cut off or
- *   wrong, and after that part there is nothing, or only zeros (`isBlank`). Return the records before it.
+ *   wrong, and after that part there is nothing, or only zeros (`isBlank`). A crash changes no single bits, so a
+ * payload
+ *   that it has left wrong also has a sector of zeros (`hasBlankSector`). Return the records before it.
  * - Anything else is damage. Return `ok: false` with the offset of the record.
  *
  * Example: one bit changes in the length of the second of three records, which now seems to reach beyond the end of the
- * file. That is damage.
+ * file. That is damage. So is one wrong bit in the payload of the last record, which may have been confirmed.
  *
  * @lab 1.4 Distinguish an interrupted write from damage
  */
