@@ -68,7 +68,7 @@
   name: ignores-resource-version
   mistake: Accepts an update that was made from an older version.
   file: metadata.ts
-  find: "if (sent.resourceVersion && sent.resourceVersion !== kept.resourceVersion) throw conflict(resource, kept.name)"
+  find: "if (sentVersion && sentVersion !== kept.resourceVersion) throw conflict(resource, kept.name)"
   replace: ""
 - step: "2.2"
   name: status-raises-generation
@@ -112,8 +112,8 @@
   name: refuses-only-older-versions
   mistake: Compares resourceVersions as numbers, so an update based on another version passes if its number is higher.
   file: metadata.ts
-  find: if (sent.resourceVersion && sent.resourceVersion !== kept.resourceVersion)
-  replace: if (sent.resourceVersion && Number(sent.resourceVersion) < Number(kept.resourceVersion))
+  find: "if (sentVersion && sentVersion !== kept.resourceVersion)"
+  replace: "if (sentVersion && Number(sentVersion) < Number(kept.resourceVersion))"
 - step: "2.2"
   name: the-last-label-stays
   mistake: Labels that an update leaves out keep their old values, so nobody can remove the last one.
@@ -193,8 +193,8 @@
   demo: true
   mistake: Treats the port of a registry as a tag.
   file: kinds/pod-defaults.ts
-  find: "const lastPart = image.slice(image.lastIndexOf('/') + 1)"
-  replace: "const lastPart = image"
+  find: "const lastPart = name.slice(name.lastIndexOf('/') + 1)"
+  replace: "const lastPart = name"
 - step: "2.4"
   name: default-wins
   mistake: Overwrites values that the user has set.
@@ -205,7 +205,7 @@
   name: forgets-init-containers
   mistake: Defaults only the app containers.
   file: kinds/pod-defaults.ts
-  find: "if (spec.initContainers) filled.initContainers = spec.initContainers.map(containerOf)"
+  find: "if (spec.initContainers) filled.initContainers = spec.initContainers.map(containerWithDefaults)"
   replace: ""
 - step: "2.4"
   name: half-a-strategy
@@ -489,6 +489,12 @@
   file: patch/strategic-merge.ts
   find: "= strategicMerge(isMap(before) ? before : {}, change, rule.of ?? NO_RULES)"
   replace: "= strategicMerge((before ?? {}) as JsonMap, change, rule.of ?? NO_RULES)"
+- step: "2.8"
+  name: cleans-the-whole-object
+  mistake: Removes directives and nulls also from fields that the patch does not name.
+  file: patch/strategic-merge.ts
+  find: "const merged: Record<string, unknown> = { ...target }"
+  replace: "const merged: Record<string, unknown> = { ...(withoutDirectives(target) as JsonMap) }"
 - step: "2.9"
   name: ignores-finalizers
   hint: decideDeletion
@@ -507,8 +513,8 @@
   hint: decideDeletion
   mistake: A second DELETE can make the grace period longer.
   file: deletion.ts
-  find: "const grace = onRecord ? Math.min(wantedGrace, graceBefore) : wantedGrace"
-  replace: "const grace = wantedGrace"
+  find: "Math.min(named < 0 ? 1 : named, graceBefore)"
+  replace: "(named < 0 ? 1 : named)"
 - step: "2.9"
   name: both-policies
   mistake: Keeps the finalizer of the old policy beside the new one.
@@ -545,8 +551,8 @@
   name: two-conditions
   mistake: Keeps the old PodScheduled condition beside the new one.
   file: subresources/binding.ts
-  find: "const otherConditions = (status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled')"
-  replace: "const otherConditions = status?.conditions ?? []"
+  find: "const conditions = before.map((condition) => (condition.type === 'PodScheduled' ? scheduled : condition))"
+  replace: "const conditions = [...before]"
 - step: "2.10"
   name: scale-forgets-version
   mistake: Ignores the resourceVersion of a Scale.
@@ -692,8 +698,8 @@
   name: no-name-is-any-name
   mistake: "Lets a kubelet read all Secrets of a namespace with a request that has no name."
   file: auth/node-authorizer.ts
-  find: "referencedNames(pod, resource).includes(name))"
-  replace: "name === '' || referencedNames(pod, resource).includes(name))"
+  find: "reads && podsHere().some((pod) => referencedNames(pod, resource).includes(name))"
+  replace: "reads && podsHere().some((pod) => name === '' || referencedNames(pod, resource).includes(name))"
 - step: "2.11"
   name: nameless-references
   mistake: "A pod that refers to a Secret without a name opens all Secrets of its namespace to its kubelet."
@@ -1251,6 +1257,12 @@
   file: custom-resources/defaults-and-pruning.ts
   find: "isMissing ? fieldSchema?.default : given"
   replace: "isMissing ? fieldSchema?.default || undefined : given"
+- step: "2.17"
+  name: prunes-the-items-of-an-open-list
+  mistake: Removes unknown fields from the items of a list whose schema keeps them.
+  file: custom-resources/defaults-and-pruning.ts
+  find: "const items = keepsUnknownFields(schema)"
+  replace: "const items = keepsUnknownFields(schema.items)"
 - step: "2.18"
   name: subresources-without-slash
   hint: ruleCovers
@@ -1373,6 +1385,18 @@
   file: kinds/service-defaults.ts
   find: "({ protocol: 'TCP', targetPort: port.port, ...port })"
   replace: "({ protocol: port.protocol ?? 'TCP', targetPort: port.targetPort ?? port.port, port: port.port })"
+- step: "2.4"
+  name: digest-wins-over-latest
+  mistake: Lets a digest decide, although the name also has the tag latest.
+  file: kinds/pod-defaults.ts
+  find: "return tag === 'latest' ?"
+  replace: "return tag === 'latest' && !digest ?"
+- step: "2.4"
+  name: templates-get-host-ports
+  mistake: Gives a template hostPorts, which it keeps after hostNetwork is turned off.
+  file: kinds/pod-defaults.ts
+  find: "filled.containers = spec.containers.map(containerWithDefaults)"
+  replace: "filled.containers = spec.containers.map(containerWithDefaults).map((one) => (spec.hostNetwork ? withHostPorts(one) : one))"
 - step: "2.5"
   name: quantities-without-units
   mistake: Compares quantities with parseFloat, so 500m is more than 1.
@@ -1561,8 +1585,14 @@
   name: leases-cannot-be-updated
   mistake: Refuses every update of a kind that needs a resourceVersion, also one that has it.
   file: metadata.ts
-  find: "!sent.resourceVersion && kind.allowUnconditionalUpdate"
+  find: "!sentVersion && kind.allowUnconditionalUpdate"
   replace: "kind.allowUnconditionalUpdate"
+- step: "2.2"
+  name: status-never-counts
+  mistake: Ignores a change of the status also in a custom kind without /status.
+  file: metadata.ts
+  find: "statusCounts || countsAsChange(draft, old)"
+  replace: "countsAsChange(draft, old)"
 - step: "2.5"
   name: compares-what-is-no-quantity
   mistake: Parses a request that is no quantity, so the validation throws.
@@ -1933,8 +1963,8 @@
   name: later-negative-period-is-zero
   mistake: A later DELETE with a negative number removes a running pod at once.
   file: deletion.ts
-  find: "Math.min(wantedGrace, graceBefore)"
-  replace: "Math.max(0, Math.min(options.gracePeriodSeconds ?? graceBefore, graceBefore))"
+  find: "named < 0 ? 1 : named"
+  replace: "named < 0 ? 0 : named"
 - step: "2.9"
   name: spec-wins-over-request
   mistake: The pod's grace period has priority over that of the request.
@@ -1977,3 +2007,9 @@
   file: deletion.ts
   find: " && deletionGracePeriodSeconds === 0"
   replace: ""
+- step: "2.9"
+  name: later-delete-asks-the-pod
+  mistake: Computes the period of a later DELETE like that of the first, and so removes a pod that has ended before its kubelet has cleaned up.
+  file: deletion.ts
+  find: "Math.min(named < 0 ? 1 : named, graceBefore)"
+  replace: "Math.min(gracePeriodSeconds(object, { gracePeriodSeconds: named }, traits), graceBefore)"

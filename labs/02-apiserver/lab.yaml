@@ -40,6 +40,11 @@ steps:
           `resourceVerb`, and for a list or watch without a name `selectedName`.
   - id: "2.2"
     title: Object metadata
+    changed:
+      2.0.0: >-
+        If you have written `newMetadata` or `updatedMetadata` yourself: a node drops a namespace that was sent,
+        `generateName` belongs to the user, the resourceVersion "0" counts as none, the error for a missing one names
+        the resource, and the status counts for a kind with `statusRaisesGeneration`.
     points: 10
     hours: 1
     files: [metadata.ts]
@@ -108,6 +113,10 @@ steps:
           `storedObject(storedText(outcome.put), answer.revision)` for a put.
   - id: "2.4"
     title: Defaulting
+    changed:
+      2.0.0: >-
+        `defaultPullPolicy` gives Always for `web:latest@sha256:…`, `podSpecWithDefaults` adds no `hostPort`, and a
+        ClusterIP with `externalIPs` gets an `externalTrafficPolicy`.
     points: 10
     hours: 0.5
     files: [kinds/pod-defaults.ts, kinds/deployment.ts, kinds/service-defaults.ts]
@@ -119,11 +128,11 @@ steps:
           A colon can begin a port, a tag or a part of a digest. In which part of the image's name can only the colon of
           a tag be?
         plan: >-
-          A name with a digest never changes its meaning. In other names, look for the tag only after the last slash,
-          because a colon before it belongs to a port.
+          Cut off the digest. Then look for the tag only after the last slash, because a colon before it belongs to a
+          port. A missing tag means `latest` only if there was no digest.
         recipe: >-
-          Return IfNotPresent if there is an "@". Otherwise, take what follows the last slash, and split it at the
-          colon. The tag `latest`, or none, means Always.
+          Split the image at "@". Of the first part, take what follows the last slash, and split it at the colon. Return
+          Always for the tag `latest`, and if there is neither a tag nor a digest.
   - id: "2.5"
     title: Validation
     points: 10
@@ -258,6 +267,10 @@ steps:
           the `resourceVersion` of `change.object`.
   - id: "2.8"
     title: Merge and strategic merge patch
+    changed:
+      2.0.0: >-
+        The tests now check that `strategicMerge` leaves a field alone that the patch does not name, even if it contains
+        a null or a directive.
     points: 15
     hours: 3.5
     files: [patch/merge-patch.ts, patch/strategic-merge.ts]
@@ -305,10 +318,14 @@ steps:
           order ?? patch)`.
   - id: "2.9"
     title: Graceful deletion and finalizers
+    changed:
+      2.0.0: >-
+        In a later DELETE, `decideDeletion` uses only the number in the request, even if the pod has ended since, and a
+        request that shortens the period also applies its policy.
     points: 10
     hours: 3.5
     files: [deletion.ts]
-    size: { functions: 3, lines: 42 }
+    size: { functions: 3, lines: 41 }
     tests: [tests/step-9-deletion.test.ts]
     hints:
       gracePeriodSeconds:
@@ -332,12 +349,12 @@ steps:
           the old `deletionTimestamp` minus the old period, and the new end counts from there.
         recipe: >-
           `before` is the old `deletionGracePeriodSeconds ?? 0`. `grace` is `gracePeriodSeconds(…)` at the first DELETE.
-          Later, it is `before` if the request names no period, and otherwise the smaller of the two. Ask in this order.
-          Marked, `before > 0` and `grace === before`: wait. No finalizers of either sort, and `grace === 0`: remove.
-          Marked, and neither the period nor the finalizers change: wait. Otherwise mark. The time is
-          `nowMs + grace * 1000` at first, and later the old one minus `(before - grace) * 1000`. If `grace < before`
-          and that time is before `nowMs`, take `nowMs` and the period `Math.min(grace, 1)`. `definedOnly` removes the
-          fields that must be missing.
+          Later, it is the smaller of `before` and the request's number, if there is one; a negative number means 1. Ask
+          in this order. Marked, `before > 0` and `grace === before`: wait. No finalizers of either sort, and `grace ===
+          0`: remove. Marked, and neither the period nor the finalizers change: wait. Otherwise mark. The time is `nowMs
+          + grace * 1000` at first, and later the old one minus `(before - grace) * 1000`. If `grace < before` and that
+          time is before `nowMs`, take `nowMs` and the period `Math.min(grace, 1)`. `definedOnly` removes the fields
+          that must be missing.
       isReadyToBeRemoved:
         plan: >-
           The object must be marked, and nothing may hold it: no finalizer of either sort, and no grace period.
@@ -347,9 +364,9 @@ steps:
   - id: "2.10"
     title: Subresources
     points: 5
-    hours: 2
+    hours: 2.5
     files: [subresources/status.ts, subresources/scale.ts, subresources/binding.ts]
-    size: { functions: 3, lines: 23 }
+    size: { functions: 3, lines: 25 }
     tests: [tests/step-10-subresources.test.ts]
     hints:
       onlyStatus:
@@ -637,11 +654,15 @@ steps:
           > 0 && currentHealthy >= desiredHealthy`.
   - id: "2.17"
     title: Custom resources
+    changed:
+      2.0.0: >-
+        `pruned` keeps the unknown fields in the items of a list whose schema has
+        `x-kubernetes-preserve-unknown-fields`.
     points: 10
     hours: 2.5
     star: true
     files: [custom-resources/defaults-and-pruning.ts]
-    size: { functions: 2, lines: 38 }
+    size: { functions: 2, lines: 37 }
     tests: [tests/step-17-custom-resources.test.ts]
     hints:
       withDefaults:
@@ -666,9 +687,10 @@ steps:
           Otherwise, a field with a schema is pruned by that schema. A field without one stays whole if unknown fields
           are kept, and is removed if not.
         recipe: >-
-          Map a list with `schema.items`, if there are any, and add `[index]` to the path. For each field of a map, ask
-          in this order. Is the schema an embedded resource, and the field one of every object? Keep it. Has it a
-          schema? Prune it. Does the schema keep unknown fields? Keep it. Otherwise, push its path to `removed`; there
+          Map a list with `schema.items`, if there are any, and add `[index]` to the path. If the list keeps unknown
+          fields, use a copy of that schema with `'x-kubernetes-preserve-unknown-fields': true`. For each field of a
+          map, ask in this order. Is the schema an embedded resource, and the field one of every object? Keep it. Has it
+          a schema? Prune it. Does the schema keep unknown fields? Keep it. Otherwise, push its path to `removed`; there
           is no dot after an empty path.
   - id: "2.18"
     title: Admission webhooks

@@ -36,7 +36,7 @@ describe('a JSON patch', () => {
   })
 })
 
-// Step 2.6 cannot demand this, because finished work from earlier releases refuses these selectors.
+// The comments of step 2.6 leave these selectors open, so its tests do not have them.
 it.each([
   ['a in ()', ['']],
   ['a in (x,)', ['x', '']],

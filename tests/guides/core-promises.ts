@@ -239,7 +239,7 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
         'kubectl get': [
           /cannot get resource "deployments\/scale" in API group "apps" in the namespace "socks"/,
           /cannot watch resource "pods" in API group "" at the cluster scope/,
-          /cannot get resource "namespaces\/status" in API group "" at the cluster scope/,
+          /cannot get resource "namespaces\/status" in API group "" in the namespace "socks"/,
         ],
       },
     },

@@ -98,6 +98,8 @@ export type NameFormat = 'dns-subdomain' | 'dns-label' | 'dns-1035-label' | 'pat
 export interface UpdateRules {
   /** Objects of this kind have a `metadata.generation`. */
   readonly hasGeneration?: boolean
+  /** A changed status increases the generation, too. Only for custom kinds without the subresource `/status`. */
+  readonly statusRaisesGeneration?: boolean
   /** Changed annotations increase the generation, too. Only for Deployments. */
   readonly annotationsRaiseGeneration?: boolean
   /** An update creates the object if it does not exist. Example: leases. */

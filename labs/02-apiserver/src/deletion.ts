@@ -98,10 +98,11 @@ export function finalizersFor(
  * - `finalizers`: those of `finalizersFor`; missing if there are none. `otherFinalizers` hold the object, too.
  * - `generation`, if the object has one: one more than before it was marked.
  *
- * A later DELETE can shorten the grace period by naming a number in `options`. A kubelet names 0 when the containers
- * have stopped. Kubernetes has two more rules:
+ * A later DELETE can shorten the grace period by naming a number in `options`. Only that number counts then, even if
+ * the pod has ended since, and a negative one means 1. A kubelet names 0 when it has cleaned up. There are two more
+ * rules:
  *
- * - If the shortened period would end before now, it ends now, and its length is at most 1.
+ * - If the shortened period would end before now, it ends now, and its length is at most 1 (as since Kubernetes 1.33).
  * - While the grace period is above 0, a DELETE that does not shorten it is ignored, together with its policy.
  *
  * @lab 2.9 Decide what a DELETE does

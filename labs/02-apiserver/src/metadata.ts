@@ -10,6 +10,7 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { isDeepStrictEqual } from 'node:util'
 import { badRequest, conflict, invalid } from '#apiserver/given/errors.ts'
 import type { ApiObject, ObjectMeta, Stored } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
@@ -38,14 +39,17 @@ export function generatedName(prefix: string, suffix: string): string {
 }
 
 /** What these functions need to know about a kind, such as Pod. */
-export type KindTraits = Pick<KindRow, 'resource' | 'hasGeneration' | 'allowUnconditionalUpdate'>
+export type KindTraits = Pick<
+  KindRow,
+  'resource' | 'hasGeneration' | 'statusRaisesGeneration' | 'allowUnconditionalUpdate'
+>
 
 /**
  * The metadata of a new object. `sent` is what the user has sent.
  *
  * - `name`: as sent; if there is none, it is made from `generateName`, if that was sent.
- * - `namespace`: the parameter, which comes from the path. For a kind without namespaces, such as nodes, it is "", and the
- *   field is missing. If the user has sent another one, also for a node, throw a 400 (`namespaceMismatch`).
+ * - `namespace`: the parameter, which comes from the path. If the user has sent another one, throw a 400
+ *   (`namespaceMismatch`). For a kind without namespaces, such as nodes, the field is missing, whatever was sent.
  * - `uid` and `creationTimestamp`: from `facts`.
  * - `generation`: 1 if the kind has generations; otherwise the field is missing.
  * - `resourceVersion`: always missing. If the user has sent one other than "" or "0", throw a 500:
@@ -61,7 +65,7 @@ export function newMetadata(sent: ObjectMeta, kind: KindTraits, namespace: strin
   if (resourceVersion && resourceVersion !== '0') {
     throw new StatusError(500, 'InternalError', 'resourceVersion should not be set on objects to be created')
   }
-  if ((sentNamespace ?? namespace) !== namespace) throw namespaceMismatch()
+  if (kind.resource.namespaced && (sentNamespace || namespace) !== namespace) throw namespaceMismatch()
   return definedOnly({
     ...usersPart,
     name: sent.name || !sent.generateName ? sent.name : generatedName(sent.generateName, facts.suffix),
@@ -77,10 +81,11 @@ export function newMetadata(sent: ObjectMeta, kind: KindTraits, namespace: strin
  *
  * The draft need not have a `name`, `namespace`, `uid` or `resourceVersion`. But it is refused if one of them differs
  * from that of `old`, because then its author means another object, or has not seen the newest version. Some kinds
- * demand a `resourceVersion`.
+ * demand a `resourceVersion`, and "0" counts as none.
  *
  * The server's fields come from `old`, and are missing if `old` lacks them. `generation` increases by one if
- * `countsAsChange` says so. All other fields are exactly as sent: a label that was not sent is removed.
+ * `countsAsChange` says so, or if the status of a kind with `statusRaisesGeneration` has changed. All other fields are
+ * exactly as sent: a label that was not sent is removed.
  *
  * @written 2.2 Make the metadata of an updated object
  */
@@ -96,12 +101,16 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
     const why = `Precondition failed: UID in precondition: ${sent.uid}, UID in object meta: ${kept.uid}`
     throw conflict(resource, kept.name, why)
   }
-  if (!sent.resourceVersion && kind.allowUnconditionalUpdate === false) {
+  const sentVersion = sent.resourceVersion === '0' ? undefined : sent.resourceVersion
+  if (!sentVersion && kind.allowUnconditionalUpdate === false) {
     const message = 'Invalid value: 0x0: must be specified for an update'
-    throw invalid(resource, kept.name, [{ reason: 'FieldValueInvalid', field: 'metadata.resourceVersion', message }])
+    // Kubernetes names the resource in this error, and the kind in all others.
+    const subject = { group: resource.group, kind: resource.plural }
+    throw invalid(subject, kept.name, [{ reason: 'FieldValueInvalid', field: 'metadata.resourceVersion', message }])
   }
-  if (sent.resourceVersion && sent.resourceVersion !== kept.resourceVersion) throw conflict(resource, kept.name)
+  if (sentVersion && sentVersion !== kept.resourceVersion) throw conflict(resource, kept.name)
 
+  const statusCounts = kind.statusRaisesGeneration && !isDeepStrictEqual(draft.status, old.status)
   const { deletionTimestamp, deletionGracePeriodSeconds, managedFields, selfLink, generation, ...usersPart } = sent
   return {
     ...usersPart,
@@ -111,10 +120,11 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
       uid: kept.uid,
       resourceVersion: kept.resourceVersion,
       creationTimestamp: kept.creationTimestamp,
-      generateName: kept.generateName,
       deletionTimestamp: kept.deletionTimestamp,
       deletionGracePeriodSeconds: kept.deletionGracePeriodSeconds,
-      generation: kind.hasGeneration ? (kept.generation ?? 1) + (countsAsChange(draft, old) ? 1 : 0) : undefined,
+      generation: kind.hasGeneration
+        ? (kept.generation ?? 1) + (statusCounts || countsAsChange(draft, old) ? 1 : 0)
+        : undefined,
       managedFields: kept.managedFields,
     }),
   }
@@ -126,6 +136,9 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
  * A controller works on each new generation, and then reports in `status`. The `metadata` only describes the object. A
  * needless new generation makes a controller work in vain, and a missing one hides the user's request from the
  * controller.
+ *
+ * This holds for a status that has its own subresource, `/status`. In a custom kind without one, the status is a field
+ * like any other, and `updatedMetadata` counts its changes. Do not count them here.
  *
  * The answer must be right for every kind, also for one that you have never seen: a Deployment has a `spec`, but an
  * EndpointSlice has `endpoints` and `ports`. Two clients may write the fields of the same map in different orders.

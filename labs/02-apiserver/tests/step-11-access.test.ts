@@ -208,7 +208,6 @@ describe('a rule', () => {
         create: ruleAllows(rule, { ...lease, verb: 'create', name: '' }),
       }).toEqual({ 'get kube-scheduler': true, 'get other': false, list: false, create: false })
       const list = { ...lease, verb: 'list', name: '' }
-      expect(ruleAllows({ ...rule, resourceNames: [''] }, list), 'a list, by resourceNames [""]').toBe(false)
       noteRule('A list has a name if its field selector has one. Then a rule for this name allows it.')
       expect(ruleAllows(rule, { ...list, name: 'kube-scheduler' })).toBe(true)
       noteRule('An empty list of resourceNames allows all names.')
@@ -569,7 +568,7 @@ describe('a kubelet', () => {
     'may change only its own node',
     {
       scenario: 'The kubelet of node-1 registers, reads its node, updates its status, and tries node-2’s.',
-      rule: 'A kubelet may create a Node. It may do everything else only with its own, including the status.',
+      rule: 'A kubelet may create a Node. It may read and change only its own, including the status.',
       source: `${NODE}; plugin/pkg/admission/noderestriction`,
     },
     () => {

@@ -173,6 +173,15 @@ describe('Remove unknown fields', () => {
         result: { port: { number: 1 }, more: { deep: [{ a: 1 }] } },
         removed: ['port.x'],
       })
+      noteRule('If a list keeps unknown fields, so do its items. Their known fields are still pruned.')
+      const items: Schema = { type: 'object', properties: { port } }
+      const list: Schema = { type: 'array', 'x-kubernetes-preserve-unknown-fields': true, items }
+      expect(
+        prune({ list: [{ port: { number: 1, x: 1 }, more: 2 }] }, { type: 'object', properties: { list } }),
+      ).toEqual({
+        result: { list: [{ port: { number: 1 }, more: 2 }] },
+        removed: ['list[0].port.x'],
+      })
     },
   )
 

@@ -83,16 +83,14 @@ describe('a new object', () => {
     'of a cluster-scoped kind has no namespace',
     {
       scenario: 'A node is created; and one whose creator gave it a namespace.',
-      rule: 'Cluster-scoped objects are in no namespace; to give one is an error.',
+      rule: 'Cluster-scoped objects are in no namespace. If one is sent, it is dropped.',
       source: CREATE,
     },
     () => {
       expect(newMetadata({ name: 'node-1' }, kinds.node, '', facts).namespace, 'namespace').toBeUndefined()
-      expectRefusal(
-        { name: 'node-1', namespace: 'shop' },
-        (sent) => newMetadata(sent, kinds.node, '', facts),
-        OTHER_NAMESPACE,
-      )
+      noteInput({ name: 'node-1', namespace: 'shop' })
+      const { namespace } = newMetadata({ name: 'node-1', namespace: 'shop' }, kinds.node, '', facts)
+      expect(namespace, 'namespace').toBeUndefined()
     },
   )
 
@@ -183,7 +181,7 @@ describe('an update', () => {
         deletionGracePeriodSeconds: 30,
         managedFields: [{ manager: 'ann' }],
       })
-      expect(updatedMetadata({ metadata: { labels: { app: 'new' } } }, old, kinds.pod)).toEqual({
+      expect(updatedMetadata({ metadata: { generateName: 'we', labels: { app: 'new' } } }, old, kinds.pod)).toEqual({
         labels: { app: 'new' },
         name: 'web',
         namespace: 'default',
@@ -198,13 +196,11 @@ describe('an update', () => {
       expect(updatePod(usersPart)).toMatchObject(usersPart)
       noteRule('The server’s fields come from the stored object, also if others are sent, and also if they are 0.')
       const stopped = stored({
-        generateName: 'we',
         deletionTimestamp: NOW,
         deletionGracePeriodSeconds: 0,
         managedFields: [{ manager: 'ann' }],
       })
       const metadata = {
-        generateName: 'db',
         deletionTimestamp: '2030-01-01T00:00:00Z',
         deletionGracePeriodSeconds: 9,
         managedFields: [{ manager: 'bob' }],
@@ -225,6 +221,28 @@ describe('an update', () => {
       const old = stored({ labels: { app: 'web' }, annotations: { a: 'b' }, finalizers: ['x'] })
       const metadata = updatedMetadata({ metadata: { name: 'web' } }, old, kinds.pod)
       expect(metadata).toEqual(stored().metadata)
+      noteRule('generateName belongs to the user, too.')
+      const renamed = updatedMetadata({ metadata: { generateName: 'b-' } }, stored({ generateName: 'a-' }), kinds.pod)
+      expect(renamed.generateName, 'generateName').toBe('b-')
+    },
+  )
+
+  labTest(
+    'counts a change of the status in a custom kind without /status',
+    {
+      scenario:
+        'An operator changes only the status of an object of generation 1. The kind has no subresource /status.',
+      rule: 'Without that subresource (statusRaisesGeneration), the status is a field like any other.',
+      source: 'apiextensions-apiserver pkg/registry/customresource/strategy.go (PrepareForUpdate)',
+    },
+    () => {
+      const kind = { ...kinds.pod, hasGeneration: true, statusRaisesGeneration: true }
+      const old = stored({ generation: 1 }, { status: { seen: 1 } })
+      const generationAfter = (status: object) => updatedMetadata({ ...old, status }, old, kind).generation
+      expectRows(generationAfter, [
+        [{ seen: 2 }, 2],
+        [{ seen: 1 }, 1],
+      ])
     },
   )
 
@@ -264,9 +282,12 @@ describe('an update', () => {
       expectRefusal({ resourceVersion: '6' }, updatePod, modified)
       noteRule('Two resourceVersions are the same only if they are equal as strings.')
       for (const resourceVersion of ['10', '07']) expectRefusal({ resourceVersion }, updatePod, modified)
-      noteRule('An update with the current resourceVersion, or with none, is accepted.')
+      noteRule('An update with the current resourceVersion, or with none, is accepted. "0" counts as none.')
       const kept = stored().metadata
-      expectRows(updatePod, [[kept, kept]])
+      expectRows(updatePod, [
+        [kept, kept],
+        [{ resourceVersion: '0' }, kept],
+      ])
       noteInput('a draft without metadata')
       expect(updatedMetadata({}, stored(), kinds.pod)).toEqual(kept)
     },
@@ -284,7 +305,7 @@ describe('an update', () => {
       expectRefusal({ name: 'web' }, updateLease, {
         code: 422,
         message:
-          'Lease.coordination.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+          'leases.coordination.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
       })
       noteRule('With a resourceVersion, such a kind is updated like any other. The stored one is "7".')
       expectRows(updateLease, [[{ resourceVersion: '7' }, stored().metadata]])

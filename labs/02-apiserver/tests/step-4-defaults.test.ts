@@ -22,7 +22,7 @@ describe('when to pull an image', () => {
     {
       scenario:
         'Images with a tag, without one, with latest, with a digest, from a registry with a port. In some, "latest" is a part of another word.',
-      rule: 'The policy is Always exactly if the name may mean another image tomorrow: its tag is latest, or it has neither a tag nor a digest.',
+      rule: 'The policy is Always exactly if the tag is latest, or if the name has neither a tag nor a digest.',
       source: `${SOURCE} (SetDefaults_Container)`,
     },
     () => {
@@ -35,6 +35,8 @@ describe('when to pull an image', () => {
         ['registry:5000/web:2', 'IfNotPresent'],
         ['web@sha256:0123', 'IfNotPresent'],
         ['registry:5000/web@sha256:0123', 'IfNotPresent'],
+        ['web:1@sha256:0123', 'IfNotPresent'],
+        ['web:latest@sha256:0123', 'Always'],
         ['registry:5000/team/web:latest', 'Always'],
         ['latest-news:1', 'IfNotPresent'],
         ['web:latest-1', 'IfNotPresent'],
@@ -245,30 +247,22 @@ describe('a pod’s spec', () => {
   )
 
   labTest(
-    'on the host’s network uses the host’s ports',
+    'gets no hostPort, because it may be a template',
     {
-      scenario: 'A container has the ports 80 and 81. Its pod is in the network of the host, or in its own.',
-      rule: 'In the host’s network, a container port is a port of the host, and the scheduler must know that.',
-      source: `${SOURCE} (defaultHostNetworkPorts)`,
+      scenario: 'A container has the port 80. Its spec is for the network of the host, or for a network of its own.',
+      rule: 'Only a pod gets hostPorts, from applyPodDefaults. A template would keep them after hostNetwork is turned off.',
+      source: `${SOURCE} (SetDefaults_Pod, defaultHostNetworkPorts)`,
     },
     () => {
-      const containers = [{ ...main, ports: [{ containerPort: 80 }, { containerPort: 81 }] }]
-      const onHost = podSpecWithDefaults({ hostNetwork: true, containers, initContainers: containers })
-      for (const list of ['containers', 'initContainers'] as const) {
-        expect(onHost[list]?.[0]?.ports, `the ports in ${list}`).toEqual([
-          { containerPort: 80, hostPort: 80, protocol: 'TCP' },
-          { containerPort: 81, hostPort: 81, protocol: 'TCP' },
-        ])
-      }
+      const containers = [{ ...main, ports: [{ containerPort: 80 }] }]
       const hostPortOf = (spec: PodSpec) => podSpecWithDefaults(spec).containers[0]?.ports?.[0]?.hostPort
+      expectRows(hostPortOf, [
+        [{ containers }, undefined],
+        [{ hostNetwork: true, containers }, undefined],
+      ])
       noteRule('A hostPort that the user has set stays.')
       const chosen = [{ ...main, ports: [{ containerPort: 80, hostPort: 8080 }] }]
       expectRows(hostPortOf, [[{ hostNetwork: true, containers: chosen }, 8080]])
-      noteRule('A pod with a network of its own gets no hostPort.')
-      expectRows(hostPortOf, [
-        [{ containers }, undefined],
-        [{ hostNetwork: false, containers }, undefined],
-      ])
     },
   )
 
@@ -426,6 +420,9 @@ describe('a Service’s spec', () => {
         ],
         [{ type: 'ClusterIP' }, { ...usual, type: 'ClusterIP' }],
       ])
+      noteRule('A ClusterIP with externalIPs has traffic from outside, too.')
+      const externalIPs = ['192.0.2.1']
+      expectRows(serviceSpecWithDefaults, [[{ externalIPs }, { ...external, type: 'ClusterIP', externalIPs }]])
     },
   )
 

@@ -90,7 +90,8 @@ describe('a requirement', () => {
         ['a=x=y', '=', end],
         ['a notin (x)) b', ')', end],
       ] as const) {
-        const message = `unable to parse requirement: found '${found}', expected: ${expected}`
+        // Kubernetes begins some of these errors with "unable to parse requirement". That part is optional here.
+        const message = expect.stringContaining(`found '${found}', expected: ${expected}`)
         expectRefusal(text, parseLabelSelector, { code: 400, message })
       }
       const withoutKey = ['=x', '!', '!=x', '!,a', ',a', 'a,', 'a=b,', 'a,,b']

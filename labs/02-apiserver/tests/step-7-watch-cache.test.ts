@@ -292,8 +292,11 @@ describe('the history', () => {
       )
       expectChanges(cache, [
         [21, 'expired'],
-        [22, [24, 26, 28]],
+        [23, [24, 26, 28]],
       ])
+      // Kubernetes forgets where the dropped change was, and accepts only positions from 23 on.
+      noteInput('changesAfter(22)')
+      expect(revisionsAfter(cache, 22), 'the revisions of the changes').toBeOneOf([[24, 26, 28], 'expired'])
     },
   )
 
@@ -519,6 +522,11 @@ function playCache(calls: readonly CacheCall[], tell: Tell): void {
       const missed = sinceList.filter((one) => one.revision > position)
       const isExpired = position < listedAt || position <= lastExpired || missed.length > capacity
       if (isExpired) lastExpired = Math.max(lastExpired, position)
+      // Once it has dropped a change, Kubernetes also refuses the positions in the gap before the oldest one that is
+      // left.
+      const oldest = sinceList.find((one) => one.revision > lastExpired + 1)
+      const isInGap = lastExpired >= listedAt && oldest !== undefined && position < oldest.revision - 1
+      if (isInGap && cache.changesAfter(position) === 'expired') continue
       expectEqual(
         inWords(cache.changesAfter(position)),
         inWords(isExpired ? 'expired' : missed),

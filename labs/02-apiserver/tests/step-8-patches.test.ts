@@ -6,7 +6,7 @@ import * as mergePatchModule from '#apiserver/patch/merge-patch.ts'
 import * as strategicMergeModule from '#apiserver/patch/strategic-merge.ts'
 import { expectSameItems, inAnyOrder, withoutEmpty } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { expectRows } from './fixtures.ts'
 
 const { applyMergePatch } = withFrozenInputs(mergePatchModule)
@@ -201,9 +201,16 @@ describe('a strategic patch of a map', () => {
       const patch = {
         a: { $patch: 'replace', y: 3 },
         b: { $patch: 'delete' },
-        c: { $retainKeys: ['x', 'z'], x: 1, y: null, z: { $patch: 'replace', v: 1 } },
+        c: { $retainKeys: ['x', 'z'], x: 1, y: null, z: { v: 1, w: null } },
       }
       expect(strategicMerge(target, patch, pod)).toEqual({ a: { y: 3 }, b: {}, c: { x: 1, z: { v: 1 } } })
+      noteScenario('A map with $patch is new.')
+      // Kubernetes drops this map.
+      expect(strategicMerge({}, { a: { $patch: 'replace', y: 3 } }, pod)).toBeOneOf([{ a: { y: 3 } }, {}])
+      noteRule('What the patch does not name stays as it is, even if it looks like a directive.')
+      noteScenario('A ControllerRevision stores a patch in its data, and gets a new revision.')
+      const data = { spec: { $patch: 'replace', paused: null } }
+      expect(strategicMerge({ data, revision: 1 }, { revision: 2 }, pod)).toEqual({ data, revision: 2 })
     },
   )
 
@@ -219,7 +226,7 @@ describe('a strategic patch of a map', () => {
       const target = { spec: { containers: [{ name: 'web' }], args: ['x'] }, a: { x: 1 } }
       const patch = {
         spec: {
-          containers: [{ name: 'side', image: null, resources: { $patch: 'replace', limits: null } }],
+          containers: [{ name: 'side', image: null, resources: { limits: null } }],
           args: [{ v: 1, w: null, $retainKeys: ['v'] }],
         },
         a: { $patch: 'replace', inner: { $retainKeys: ['y'], y: 2, z: null } },

@@ -284,12 +284,15 @@ describe('a DELETE', () => {
       const emptied = { otherFinalizers: [] }
       expectRows(decide, [
         [{ metadata: {}, options: {}, traits: full }, mark({ deletionTimestamp: NOW }, full)],
-        [{ metadata: {}, options: {}, traits: emptied }, REMOVE],
         [
           { metadata: { finalizers: ['mine'] }, options: {}, traits: emptied },
           mark({ deletionTimestamp: NOW, finalizers: ['mine'] }, emptied),
         ],
       ])
+      noteInput('the first DELETE of an emptied namespace without finalizers')
+      // Kubernetes only marks it.
+      const first = decide({ metadata: {}, options: {}, traits: emptied })
+      expect(first).toBeOneOf([REMOVE, mark({ deletionTimestamp: NOW }, emptied)])
       noteRule(
         'A marked object without a grace period has one of 0. Another DELETE waits for its finalizers, of either sort.',
       )
@@ -312,10 +315,17 @@ describe('a DELETE', () => {
       expect(decideDeletion(marked, { gracePeriodSeconds: 0 }, pods, NOW_MS + 3_000)).toEqual({ action: 'remove' })
       noteInput('the pod has a finalizer, and the DELETE comes after 3 s')
       const held = markedAt(20, '2026-01-01T00:00:20Z', { finalizers: ['mine'] })
-      expect(decideDeletion(held, { gracePeriodSeconds: 0 }, pods, NOW_MS + 3_000)).toEqual({
-        action: 'mark',
-        object: markedAt(0, '2026-01-01T00:00:03Z', { finalizers: ['mine'] }),
-      })
+      const endingAt = (time: string) => ({ action: 'mark', object: markedAt(0, time, { finalizers: ['mine'] }) })
+      // Kubernetes 1.32 stores the end in the past.
+      const either = [endingAt('2026-01-01T00:00:03Z'), endingAt(NOW)]
+      expect(decideDeletion(held, { gracePeriodSeconds: 0 }, pods, NOW_MS + 3_000)).toBeOneOf(either)
+
+      noteRule(
+        'In a later DELETE, only the number of the request counts. The kubelet of a pod that has ended may still be cleaning up.',
+      )
+      noteInput('the marked pod has failed since, and a DELETE names 60 s')
+      const failed = { ...marked, status: { phase: 'Failed' } }
+      expect(decideDeletion(failed, { gracePeriodSeconds: 60 }, pods, NOW_MS + 3_000)).toEqual(WAIT)
     },
   )
 
@@ -341,11 +351,12 @@ describe('a DELETE', () => {
         [{ seconds: 5, afterMs: 5_000 }, hastened(5, '2026-01-01T00:00:05Z')],
       ])
       noteRule('A negative number means one second, also in a later DELETE. So it does not remove a running pod.')
-      noteInput({ seconds: -7, afterMs: 0 })
-      // Earlier releases left open which period is stored then.
-      expect(again({ seconds: -7, afterMs: 0 }).action, 'the action').toBe('mark')
+      expectRows(again, [[{ seconds: -7, afterMs: 0 }, hastened(1, '2026-01-01T00:00:01Z')]])
       noteRule('If the earlier deletionTimestamp would be in the past, it is now, and the grace period is at most 1.')
-      expectRows(again, [[{ seconds: 5, afterMs: 10_000 }, hastened(1, '2026-01-01T00:00:10Z')]])
+      noteInput({ seconds: 5, afterMs: 10_000 })
+      // The second answer is that of Kubernetes 1.32.
+      const either = [hastened(1, '2026-01-01T00:00:10Z'), hastened(5, '2026-01-01T00:00:05Z')]
+      expect(again({ seconds: 5, afterMs: 10_000 })).toBeOneOf(either)
       noteRule(
         'While the grace period is above 0, a DELETE with none, the same or a longer one changes nothing, whatever its policy.',
       )
@@ -538,24 +549,29 @@ function playDeletion(traits: DeletionTraits, events: readonly DeletionEvent[], 
     }
     const before = object()
     const untilBefore = period?.until ?? now
-    let propagationPolicy = policy
+    let isLate = false
     if (!period?.length) finalizers = finalizersFor(policy, finalizers, traits)
     if (!period) {
       const length = traits.gracefulDeletion ? (seconds ?? 20) : 0
       period = { from: now, until: now + length, length }
     } else if (seconds !== undefined && seconds < period.length) {
-      // Earlier releases left open what a policy does in a request that shortens the period.
-      propagationPolicy = undefined
+      finalizers = finalizersFor(policy, finalizers, traits)
+      isLate = period.from + seconds < now
       period.until = Math.max(now, period.from + seconds)
-      period.length = period.from + seconds < now ? Math.sign(seconds) : seconds
+      period.length = isLate ? Math.sign(seconds) : seconds
     }
-    const options = definedOnly({ gracePeriodSeconds: seconds, propagationPolicy })
+    const options = definedOnly({ gracePeriodSeconds: seconds, propagationPolicy: policy })
     tell(`DELETE ${describeValue(options)} at ${now} s`)
     const decision = decideDeletion(before, options, traits, NOW_MS + now * 1000)
     // If the old end has passed, "it ends now" and "a deletion never becomes slower" disagree. Both readings are right.
     const keepsEnd =
       decision.action === 'mark' && decision.object?.metadata?.deletionTimestamp === before.metadata.deletionTimestamp
     if (keepsEnd && untilBefore < now) period.until = untilBefore
+    // Kubernetes 1.32 stores the period as asked, although it has ended in the past.
+    const end = decision.action === 'mark' ? decision.object?.metadata?.deletionTimestamp : undefined
+    if (isLate && Date.parse(end ?? '') === NOW_MS + (period.from + seconds!) * 1000) {
+      period = { from: period.from, until: period.from + seconds!, length: seconds! }
+    }
     const after = object()
     const ifHeld = JSON.stringify(after) === JSON.stringify(before) ? WAIT : { action: 'mark', object: after }
     const expected = isFree() ? REMOVE : ifHeld

@@ -57,17 +57,18 @@ export function withDefaults(value: unknown, schema: Schema | undefined): unknow
  * - An `x-kubernetes-embedded-resource` is a whole object, such as a pod. The server knows its `FIELDS_OF_EVERY_OBJECT`
  *   better than any schema, so nothing is removed from them here.
  *
+ * If the schema of a list keeps unknown fields, that holds for its items, as if their schema said so.
+ *
  * @lab 2.17 Remove unknown fields
  */
 export function pruned(value: unknown, schema: Schema, removed: string[], path = ''): unknown {
   if (Array.isArray(value)) {
-    const { items } = schema
-    return items
-      ? unlessSame(
-          value,
-          value.map((item, index) => pruned(item, items, removed, `${path}[${index}]`)),
-        )
-      : value
+    if (!schema.items) return value
+    const items = keepsUnknownFields(schema)
+      ? { ...schema.items, 'x-kubernetes-preserve-unknown-fields': true }
+      : schema.items
+    const prunedItems = value.map((item, index) => pruned(item, items, removed, `${path}[${index}]`))
+    return unlessSame(value, prunedItems)
   }
   if (!isMap(value)) return value
   const isObject = schema['x-kubernetes-embedded-resource'] === true

@@ -20,15 +20,16 @@ export function applyServiceDefaults(draft: ApiObject): void {
  *
  * - Every type except ExternalName has traffic: `internalTrafficPolicy` Cluster, `ipFamilies` `['IPv4']`,
  *   `ipFamilyPolicy` SingleStack.
- * - NodePort and LoadBalancer have traffic from outside: `externalTrafficPolicy` Cluster. A LoadBalancer also has
- *   `allocateLoadBalancerNodePorts` true.
+ * - NodePort, LoadBalancer and a ClusterIP with `externalIPs` have traffic from outside: `externalTrafficPolicy`
+ *   Cluster. A LoadBalancer also has `allocateLoadBalancerNodePorts` true.
  * - The affinity ClientIP has a timeout: `sessionAffinityConfig.clientIP.timeoutSeconds` 10800.
  *
  * @written 2.4 Add the defaults of a Service
  */
 export function serviceSpecWithDefaults(spec: ServiceSpec): ServiceSpec {
   const type = spec.type ?? 'ClusterIP'
-  const isExternal = type === 'NodePort' || type === 'LoadBalancer'
+  const hasExternalIps = type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0
+  const isExternal = type === 'NodePort' || type === 'LoadBalancer' || hasExternalIps
   const timeout = { timeoutSeconds: AFFINITY_TIMEOUT_SECONDS, ...spec.sessionAffinityConfig?.clientIP }
   return {
     type,

@@ -16,7 +16,7 @@ export type JsonMap = Readonly<Record<string, unknown>>
  * | `{ a: 1, b: 2 }`       | `{ b: 3 }`            | `{ a: 1, b: 3 }`  | maps are merged, at every depth              |
  * | `{ a: 1, b: 2 }`       | `{ b: null }`         | `{ a: 1 }`        | null deletes a field                         |
  * | `{ a: [1, 2] }`        | `{ a: [3] }`          | `{ a: [3] }`      | everything else replaces, lists too          |
- * | `{}`                   | `{ a: { b: null } }`  | `{ a: {} }`       | a null is never stored, not in a new map either |
+ * | `{}`                   | `{ a: { b: null } }`  | `{ a: {} }`       | a new map gets no null either                |
  *
  * @lab 2.8 Apply a merge patch
  */

@@ -19,8 +19,8 @@ const BINDING = { group: '', plural: 'pods/binding' }
  * `pod web is already assigned to node "node-1"`, or `pod web is being deleted, cannot be assigned to a host`.
  *
  * The binding's annotations are added to those of the pod, and replace those with the same key. If there are no
- * annotations, the metadata stays as it is. `status.conditions` has at most one condition of each type. The last
- * condition is now `{ type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now }`.
+ * annotations, the metadata stays as it is. `status.conditions` has at most one condition of each type. One of them is
+ * now `{ type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now }`.
  *
  * @lab 2.10 Assign a pod to a node
  */
@@ -32,13 +32,15 @@ export function bindPod(object: Stored<ApiObject>, binding: Binding, now: string
   }
   if (spec?.nodeName) throw conflict(BINDING, name, `pod ${name} is already assigned to node "${spec.nodeName}"`)
 
-  const otherConditions = (status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled')
   const scheduled = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now }
+  const before = status?.conditions ?? []
+  const conditions = before.map((condition) => (condition.type === 'PodScheduled' ? scheduled : condition))
+  if (!conditions.includes(scheduled)) conditions.push(scheduled)
   const annotations = { ...metadata.annotations, ...binding.metadata?.annotations }
   return {
     ...object,
     metadata: Object.keys(annotations).length > 0 ? { ...metadata, annotations } : metadata,
     spec: { ...spec, nodeName: binding.target.name },
-    status: { ...status, conditions: [...otherConditions, scheduled] },
+    status: { ...status, conditions },
   }
 }

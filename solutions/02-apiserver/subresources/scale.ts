@@ -23,7 +23,7 @@ interface Scalable {
 /**
  * The object as a Scale (`autoscaling/v1`): how many replicas it wants and has, where 0 also means "unknown", and its
  * selector as text (`selectorText`). Of the metadata, a Scale has the `name`, `namespace`, `uid`, `resourceVersion` and
- * `creationTimestamp`.
+ * `creationTimestamp`. Kubernetes leaves a wanted number of 0 out.
  *
  * @written 2.10 Show an object as a Scale
  */
@@ -34,7 +34,7 @@ export function scaleOf(object: Stored<ApiObject>): Scale {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: definedOnly({ name, namespace, uid, resourceVersion, creationTimestamp }),
-    spec: { replicas: spec?.replicas ?? 0 },
+    spec: spec?.replicas ? { replicas: spec.replicas } : {},
     status: { replicas: status?.replicas ?? 0, selector: spec?.selector && selectorText(spec.selector) },
   }
 }
@@ -64,17 +64,20 @@ export function validateScale(scale: Scale): FieldError[] {
   return notNegative('spec.replicas', scale.spec?.replicas)
 }
 
-/** A selector as text: "app=web,tier in (a,b)". */
+/** A selector as text, sorted by key: "app=web,tier in (a,b)". */
 export function selectorText(selector: LabelSelector | Readonly<Record<string, string>>): string {
   const isLabelSelector = 'matchLabels' in selector || 'matchExpressions' in selector
   const { matchLabels = {}, matchExpressions = [] } = (
     isLabelSelector ? selector : { matchLabels: selector }
   ) as LabelSelector
-  const equalities = Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`)
+  const equalities = Object.entries(matchLabels).map(([key, value]) => ({ key, text: `${key}=${value}` }))
   const others = matchExpressions.map(({ key, operator, values = [] }) => {
-    if (operator === 'Exists') return key
-    if (operator === 'DoesNotExist') return `!${key}`
-    return `${key} ${operator === 'In' ? 'in' : 'notin'} (${[...values].sort().join(',')})`
+    if (operator === 'Exists') return { key, text: key }
+    if (operator === 'DoesNotExist') return { key, text: `!${key}` }
+    return { key, text: `${key} ${operator === 'In' ? 'in' : 'notin'} (${[...values].sort().join(',')})` }
   })
-  return [...equalities.sort(), ...others].join(',')
+  return [...equalities, ...others]
+    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
+    .map(({ text }) => text)
+    .join(',')
 }

@@ -40,9 +40,11 @@ export function validateMetadata(object: ApiObject, nameFormat?: NameFormat): Fi
   if (Buffer.byteLength(Object.entries(annotations).flat().join('')) > ANNOTATIONS_MAX_BYTES) {
     errors.push(tooLong('metadata.annotations', ANNOTATIONS_MAX_BYTES))
   }
-  for (const [i, owner] of ownerReferences.entries()) {
+  for (const owner of ownerReferences) {
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
-      if (!owner[field]) complain(`metadata.ownerReferences[${i}].${field}`, '', `${field} must not be empty`)
+      const word = field === 'apiVersion' ? 'version' : field
+      // Kubernetes does not say which of the owners it means.
+      if (!owner[field]) complain(`metadata.ownerReferences.${field}`, '', `${word} must not be empty`)
     }
   }
   return errors

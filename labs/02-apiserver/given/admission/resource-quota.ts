@@ -122,7 +122,7 @@ function quotaStoreOf(namespace: string, objects: ObjectStore): QuotaStore {
 }
 
 /**
- * Shields green code: a dry run charges nothing, but keeps the promise of `QuotaStore` that `update` calls `decide`.
+ * The store for a dry run. It charges nothing, but its `update` still calls `decide`, as `QuotaStore` promises.
  */
 function readOnly({ read }: QuotaStore): QuotaStore {
   return {

@@ -104,8 +104,7 @@ export function createAccountTokens(options: AccountTokenOptions, sources: Sourc
       if (!isClaims(claims)) return undefined
       const accepted = acceptedAudiences(claims, { issuer, audiences: wanted, nowSeconds: nowSeconds() })
       if (accepted.length === 0) return undefined
-      // Shields green code: keeps the promise to `bindingHolds` that a binding has only its namespace and the objects
-      // to check.
+      // `bindingHolds` expects a binding with only its namespace and the objects to check.
       const { warnafter: _, ...binding } = claims['kubernetes.io']
       if (!bindingHolds(binding, await foundObjects(sources, binding), nowSeconds())) return undefined
       return { user: userOfClaims(claims), audiences: accepted }
@@ -230,7 +229,7 @@ export class TokenHolders {
 }
 
 /**
- * A user who is known already, with the groups that `authenticate` gives to everybody. Shields green code: step 2.11 is
+ * A user who is known already, with the groups that `authenticate` gives to everybody. Step 2.11 is
  * only about names, uids and groups, so the user's `extra` is kept here.
  */
 function authenticated(user: UserInfo): UserInfo {
@@ -239,7 +238,7 @@ function authenticated(user: UserInfo): UserInfo {
 }
 
 /**
- * Shields green code: step 2.11 may put `AUTHENTICATED_GROUP` anywhere, but clients and webhooks see it last, as with
+ * Step 2.11 may put `AUTHENTICATED_GROUP` anywhere, but clients and webhooks see it last, as with
  * upstream.
  */
 function userInOrder(credentials: Credentials, tokens: TokenTable): UserInfo {

@@ -31,9 +31,9 @@ export async function mayDo(user: UserInfo, info: RequestInfo, sources: Authoriz
 function refusal(user: UserInfo, info: RequestInfo): StatusError {
   const { verb, resource, subresource, apiGroup, namespace, name } = info
   const what = subresource ? `${resource}/${subresource}` : resource
-  const where = namespace && resource !== 'namespaces' ? ` in the namespace "${namespace}"` : ' at the cluster scope'
+  const where = namespace ? ` in the namespace "${namespace}"` : ' at the cluster scope'
   const why = `User "${user.name}" cannot ${verb} resource "${what}" in API group "${apiGroup}"${where}`
-  return forbidden({ group: apiGroup, plural: what }, name, why)
+  return forbidden({ group: apiGroup, plural: resource }, name, why)
 }
 
 function pathRefusal(user: UserInfo, { verb, path }: RequestInfo): StatusError {

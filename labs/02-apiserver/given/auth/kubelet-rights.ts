@@ -2,9 +2,6 @@
  * What a kubelet may do without a role. Upstream's rules say what kubelets may do at all, and `nodeMay` of step 2.11
  * says with which objects. This file adds what that step leaves out: storage, and mirror pods.
  *
- * For example, no kubelet may delete its Node: it would come back without its taints and without the labels that only
- * administrators may set.
- *
  * Source: kubernetes `plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go`.
  */
 import { nodeMay } from '#apiserver/auth/node-authorizer.ts'

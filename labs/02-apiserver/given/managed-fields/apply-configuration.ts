@@ -10,7 +10,6 @@ import { appliedObject, conflictsOf, entriesAfterApply } from '#apiserver/manage
 import { compareFields } from '#apiserver/managed-fields/compare.ts'
 import { difference, EMPTY, union } from '#apiserver/managed-fields/field-set.ts'
 import { fieldsOf } from '#apiserver/managed-fields/fields-of.ts'
-import { mergeApplied } from '#apiserver/managed-fields/merge.ts'
 import { entriesAfterUpdate } from '#apiserver/managed-fields/update.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
@@ -68,15 +67,13 @@ export async function applyConfiguration(
   const before = live ? withoutEntries(row.conversion?.fromStorage(live) ?? live) : {}
   const isInOneVersion = entries.every((entry) => entry.apiVersion === apiVersion)
   const target = withoutReplaced(type, before, config.object) as ApiObject
-  // Shields green code: keeps the promise that `appliedObject` deletes no wanted field: the old fields of a replaced
-  // value are gone already.
+  // The old fields of a replaced value are gone already. If `appliedObject` dropped them, it would delete wanted
+  // fields.
   const replaced = compareFields(type, before, target).removed
   const dropped = isInOneVersion && previous ? difference(previous.fieldsV1, replaced) : EMPTY
   const wanted = owned.reduce((set, { fieldsV1 }) => union(set, fieldsV1), NAME)
   const merged = appliedObject(withName(type), target, config.object, dropped, wanted) as ApiObject
-  const pruned = isInOneVersion || !previous ? merged : await withoutDropped(merged, row, previous, owned, kinds)
-  // Shields green code: `appliedObject` may delete a struct that has lost its last field, even if it is applied as `{}`.
-  const object = previous ? (mergeApplied(type, pruned, config.object) as ApiObject) : pruned
+  const object = isInOneVersion || !previous ? merged : await withoutDropped(merged, row, previous, owned, kinds)
 
   // A change to a field of another manager is a conflict.
   const draft = row.conversion?.toStorage(structuredClone(object)) ?? object

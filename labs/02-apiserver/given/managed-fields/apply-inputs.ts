@@ -12,8 +12,8 @@ import { childrenOf, fieldElement, hasParts, itemElement } from './elements.ts'
 export const NAME: FieldSet = { 'f:metadata': { 'f:name': {} } }
 
 /**
- * The type of an object whose name is a field. Shields green code: a struct in which nothing is wanted is deleted, so
- * `NAME` keeps the promise that `metadata` stays when a manager drops the last label.
+ * The type of an object whose name is a field. A struct in which nothing is wanted is deleted, so `NAME` makes
+ * `metadata` stay when a manager drops the last label.
  */
 export function withName(type: FieldType): FieldType {
   const metadata = type.shape === 'struct' || type.shape === 'map' ? type.field('metadata') : undefined
@@ -26,8 +26,8 @@ function withField(type: FieldType, name: string, fieldType: FieldType): FieldTy
 }
 
 /**
- * The live value without the parts that the applied value replaces. Shields green code: keeps the promise to
- * `mergeApplied` that a map meets only a map, a list only a list, and an applied item at most one live item.
+ * The live value without the parts that the applied value replaces. `mergeApplied` expects that a map meets only a map,
+ * a list only a list, and an applied item at most one live item.
  */
 export function withoutReplaced(type: FieldType, live: unknown, applied: unknown): unknown {
   if (!hasParts(type, live) || !hasParts(type, applied)) return live

@@ -74,8 +74,7 @@ function fieldPairs(type: StructType, before: JsonMap, after: JsonMap): Pair[] {
     const field = old === now ? undefined : type.field(name)
     if (!field) return
     const pair = { element: fieldElement(name), type: field, before: old, after: now }
-    // Shields green code: keeps the promise to `compareFields` that both values have the same type: one is removed, and
-    // the other is new.
+    // `compareFields` expects two values of the same type. Otherwise, one counts as removed, and the other as new.
     if (isOtherForm(field, old, now)) pairs.push({ ...pair, after: undefined }, { ...pair, before: undefined })
     else pairs.push(pair)
   }

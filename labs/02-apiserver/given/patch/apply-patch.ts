@@ -39,18 +39,7 @@ export function unsupportedPatch(accepted: readonly string[]): StatusError {
 function strategically(object: ApiObject, patch: JsonMap): JsonMap {
   const schema = patchSchemaOf(object.kind ?? '')
   checkDirectives(patch, schema)
-  return { ...mergeWithRepeatedKeys(object, patch, schema), ...untouchedFields(object, patch) }
-}
-
-/**
- * Shields green code: step 2.8 does not say that an object may store directives, as the `data` of a ControllerRevision
- * does, so the fields that a patch does not name are kept here.
- */
-function untouchedFields(object: ApiObject, patch: JsonMap): JsonMap {
-  if ('$patch' in patch || '$retainKeys' in patch) return {}
-  // A directive names its field after a slash: "$setElementOrder/secrets".
-  const named = new Set(Object.keys(patch).map((name) => name.replace(/^\$\w+\//, '')))
-  return Object.fromEntries(Object.entries(object).filter(([name]) => !named.has(name)))
+  return mergeWithRepeatedKeys(object, patch, schema)
 }
 
 function asMap(patch: unknown) {

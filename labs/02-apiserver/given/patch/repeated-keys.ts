@@ -6,7 +6,7 @@
  * - a deletion deletes them all;
  * - they stay together, where `$setElementOrder` names their key first.
  *
- * Shields green code: this file keeps the promise that step 2.8 merges only lists whose keys are unique. It computes
+ * Step 2.8 merges only lists whose keys are unique. This file computes
  * each other list itself, puts it into the target, and takes it out of the patch.
  *
  * Source: apimachinery `pkg/util/strategicpatch/patch.go` (mergeSlice, mergePatchIntoOriginal).

@@ -85,8 +85,7 @@ export class RangeAllocator {
   async #update(change: (bitmap: Bitmap) => Bitmap): Promise<void> {
     await this.#objects.guaranteedUpdate(this.#key, async (current) => {
       const data = (current as Partial<RangeAllocation> | undefined)?.data
-      // Shields green code: keeps the promise that a bitmap is a plain Uint8Array: a Buffer may share its memory with
-      // others.
+      // A bitmap must be a plain Uint8Array, because a Buffer may share its memory with others.
       const bitmap = data === undefined ? this.#empty() : new Uint8Array(Buffer.from(data, 'base64'))
       const put: RangeAllocation = {
         kind: 'RangeAllocation',

@@ -100,8 +100,7 @@ export async function afterServiceRemoval(
 ): Promise<void> {
   await context.addresses.release(service)
   const removal = context.objects.guaranteedUpdate(storageKey(ENDPOINTS, namespace, name), async (current) => {
-    // Shields green code: keeps the promise to step 2.3 that only an existing object is removed: the Endpoints
-    // controller may be faster.
+    // Step 2.3 removes only an object that exists, and the Endpoints controller may have been faster.
     if (!current) throw notFound(resources.endpoints, name)
     return { remove: true }
   })

@@ -60,7 +60,7 @@ export function withValidation(api: Api, { row, options }: Target): Api {
   }
 
   /**
-   * Shields green code: an API server may keep the old generation, as it keeps the uid. Then the status is set back
+   * An API server may keep the old generation, as it keeps the uid. Then the status is set back
    * instead. Otherwise, `kubectl rollout status` would take the counts of the old template for those of the new one.
    */
   async function markUnobserved(ref: Ref, written: Item): Promise<Item> {

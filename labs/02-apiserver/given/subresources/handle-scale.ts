@@ -69,8 +69,7 @@ function scaled(
 export function rescaled({ resource }: KindRow, current: Stored<ApiObject>, scale: Scale): ApiObject {
   const custom = customKindOf(resource)?.scale
   if (!custom) return withScale(current, scale)
-  // Shields green code: keeps the promise to `withScale` that the object has `spec.replicas`: a custom resource may
-  // have no spec at all.
+  // `withScale` expects an object with `spec.replicas`, but a custom resource may have no spec at all.
   const { metadata } = withScale({ ...current, spec: { replicas: 0 } }, scale)
   return custom.withReplicas({ ...current, metadata: metadata! }, scale.spec?.replicas ?? 0)
 }

@@ -8,10 +8,11 @@ import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import { hasReason } from '#kit/api/status-error.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
-import { badRequest, conflict } from '../errors.ts'
+import { badRequest, conflict, invalid } from '../errors.ts'
 import { customKindOf } from '../kinds/custom-kind.ts'
 import { type Configuration, kindText, untypedConfiguration } from '../managed-fields/apply-configuration.ts'
 import { applyPatch, STRATEGIC_PATCH, unsupportedPatch } from '../patch/apply-patch.ts'
+import { invalidValue } from '../validation/field-errors.ts'
 import { type ApiContext, present, type Target, type Written } from './context.ts'
 import { createDraft } from './create.ts'
 import { decodeBody, toStorage, warnOfNewerFields, yamlErrors } from './decode-body.ts'
@@ -43,9 +44,18 @@ export async function patchObject(
   const fromPatch: NewObject = (current) => {
     const patched = applyPatch(present(row, current), contentType, patch)
     const { draft, warnings } = decodeBody(context, row.resource, patched, options)
+    checkUid(target, draft, current)
     return { draft: toStorage(row, draft), warnings }
   }
   return updateObject(context, target, fromPatch, options, strategy)
+}
+
+/** In a PUT, the uid is a precondition. A patch that names another uid tries to change it, and a retry would not help. */
+function checkUid({ row, name }: Target, patched: ApiObject, { metadata }: Stored<ApiObject>): void {
+  const { uid, resourceVersion } = patched.metadata ?? {}
+  const isOutdated = resourceVersion && resourceVersion !== metadata.resourceVersion
+  if (!uid || uid === metadata.uid || isOutdated) return
+  throw invalid(row.resource, name, [invalidValue('metadata.uid', JSON.stringify(uid), 'field is immutable')])
 }
 
 /** A strategic merge patch needs merge keys, which custom resources do not have. */
@@ -72,6 +82,7 @@ export async function applyObject(
   const fromConfig: NewObject = async (current) => {
     const write = { ...writeOf(target, options, strategy), live: current, config }
     const { object, entries } = await context.fields.apply(write)
+    checkUid(target, object, current)
     return { draft: draftOf(context, row, object), entries, warnings: [] }
   }
   const mayCreate = strategy.subresource === ''

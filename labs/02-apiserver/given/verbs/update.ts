@@ -128,7 +128,7 @@ export async function updateObject(
     isCharged = true
     attempt.removes = isReadyToBeRemoved(draft, row.otherFinalizers?.(draft) ?? [])
     if (attempt.removes) return { remove: true }
-    // Shields green code: the steps may return fields in another order, or as undefined, which is no change. Most
+    // The steps may return fields in another order, or as undefined, which is no change. Most
     // updates are about the status, so it is compared first.
     if (isSameJson(draft.status, current.status) && isSameJson(draft, current)) return { put: current }
     return { put: draft, lease: row.ttlSeconds ? await context.leases.leaseFor(row.ttlSeconds) : undefined }

@@ -24,7 +24,7 @@ export function nodeNameOf(user: UserInfo): string | undefined {
 /** What every kubelet may always do. */
 const ALWAYS: Readonly<Record<string, readonly string[]>> = {
   services: ['get', 'list', 'watch'],
-  endpoints: ['get', 'list', 'watch'],
+  endpoints: ['get'],
   runtimeclasses: ['get', 'list', 'watch'],
   csidrivers: ['get', 'list', 'watch'],
   // In both API groups.
@@ -40,11 +40,12 @@ const ALWAYS: Readonly<Record<string, readonly string[]>> = {
  * Whether the kubelet of the node `nodeName` may do this. `pods` are the pods on this node.
  *
  * - **Its node.** `nodes`, `nodes/status`, `csinodes`, and `leases` in kube-node-lease: it may create them, and do
- *   everything else only with those that have the name of its node.
+ *   everything else only with those that have the name of its node. But it must not delete its Node.
  * - **Its pods.** It may create `pods`, `get` and `delete` its own, `patch` and `update` their `pods/status`, and
  *   create a `pods/eviction` for them. A list or watch must select its node (`selectsNode`).
- * - **What its pods use.** It may `get`, `list` and `watch` the `secrets`, `configmaps` and `persistentvolumeclaims`
- *   with these names (`referencedNames`), and create a `serviceaccounts/token` for their service accounts.
+ * - **What its pods use.** It may `get`, `list` and `watch` the `secrets` and `configmaps` with these names
+ *   (`referencedNames`), `get` their `persistentvolumeclaims`, and create a `serviceaccounts/token` for their service
+ *   accounts.
  * - **What every kubelet needs** is in `ALWAYS`.
  *
  * Everything else is forbidden, also other subresources of nodes, pods and service accounts: with `nodes/proxy`, a
@@ -62,7 +63,8 @@ export function nodeMay(nodeName: string, info: RequestInfo, pods: readonly Pod[
   switch (resource) {
     case 'nodes':
       if (subresource && subresource !== 'status') return false
-      return verb === 'create' || name === nodeName
+      // A Node that is created again would come back without its taints.
+      return verb === 'create' || (name === nodeName && verb !== 'delete')
     case 'pods':
       if (subresource === 'status') return (verb === 'patch' || verb === 'update') && isOwnPod()
       if (subresource === 'eviction') return verb === 'create' && isOwnPod()
@@ -71,8 +73,9 @@ export function nodeMay(nodeName: string, info: RequestInfo, pods: readonly Pod[
       return verb === 'create' || ((verb === 'get' || verb === 'delete') && isOwnPod())
     case 'secrets':
     case 'configmaps':
-    case 'persistentvolumeclaims':
       return reads && podsHere().some((pod) => referencedNames(pod, resource).includes(name))
+    case 'persistentvolumeclaims':
+      return verb === 'get' && podsHere().some((pod) => referencedNames(pod, resource).includes(name))
     case 'serviceaccounts':
       if (verb !== 'create' || subresource !== 'token') return false
       return podsHere().some(({ spec }) => spec?.serviceAccountName === name)

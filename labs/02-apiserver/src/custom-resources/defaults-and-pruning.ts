@@ -45,6 +45,8 @@ export function withDefaults(value: unknown, schema: Schema | undefined): unknow
  * - An `x-kubernetes-embedded-resource` is a whole object, such as a pod. The server knows its `FIELDS_OF_EVERY_OBJECT`
  *   better than any schema, so nothing is removed from them here.
  *
+ * If the schema of a list keeps unknown fields, that holds for its items, as if their schema said so.
+ *
  * @lab 2.17 Remove unknown fields
  */
 export function pruned(value: unknown, schema: Schema, removed: string[], path = ''): unknown {

@@ -36,8 +36,10 @@ export function applyPodDefaults(draft: ApiObject): void {
   if (!pod.spec) return
   const spec = podSpecWithDefaults(pod.spec)
   pod.spec = { ...spec, enableServiceLinks: spec.enableServiceLinks ?? true }
-  if (spec.containers) pod.spec.containers = spec.containers.map(requestWhatIsLimited)
-  if (spec.initContainers) pod.spec.initContainers = spec.initContainers.map(requestWhatIsLimited)
+  for (const list of ['containers', 'initContainers'] as const) {
+    const containers = spec[list]?.map(requestWhatIsLimited)
+    if (containers) pod.spec[list] = spec.hostNetwork ? containers.map(withHostPorts) : containers
+  }
 }
 
 /**
@@ -47,19 +49,13 @@ export function applyPodDefaults(draft: ApiObject): void {
  *
  * A default only fills in a missing field. Whatever the user has set stays exactly as it is, at every depth.
  *
- * Two fields depend on others. `serviceAccountName` has an older name, `serviceAccount`: readers find the same value in
- * both, and the new name wins. And in the network of the host, a container port is a port of the host (`hostPort`).
+ * `serviceAccountName` has an older name, `serviceAccount`: readers find the same value in both, and the new name wins.
+ * No port gets a `hostPort` here, because a template would keep it after `hostNetwork` is turned off.
  *
  * @written 2.4 Add the defaults of a pod's spec
  */
 export function podSpecWithDefaults(spec: PodSpec): PodSpec {
   const account = spec.serviceAccountName || spec.serviceAccount
-  const containerOf = (container: Container): Container => {
-    const { ports, ...rest } = containerWithDefaults(container)
-    if (!ports) return rest
-    const onHost = (port: ContainerPort) => (spec.hostNetwork ? { hostPort: port.containerPort, ...port } : port)
-    return { ...rest, ports: ports.map(onHost) }
-  }
   const filled: PodSpec = {
     restartPolicy: 'Always',
     dnsPolicy: 'ClusterFirst',
@@ -69,9 +65,10 @@ export function podSpecWithDefaults(spec: PodSpec): PodSpec {
     ...spec,
   }
   if (account) Object.assign(filled, { serviceAccountName: account, serviceAccount: account })
-  if (spec.containers) filled.containers = spec.containers.map(containerOf)
-  if (spec.initContainers) filled.initContainers = spec.initContainers.map(containerOf)
-  if (spec.ephemeralContainers) filled.ephemeralContainers = spec.ephemeralContainers.map(containerOf) as never
+  if (spec.containers) filled.containers = spec.containers.map(containerWithDefaults)
+  if (spec.initContainers) filled.initContainers = spec.initContainers.map(containerWithDefaults)
+  if (spec.ephemeralContainers)
+    filled.ephemeralContainers = spec.ephemeralContainers.map(containerWithDefaults) as never
   if (spec.volumes) filled.volumes = spec.volumes.map(volumeWithDefaults)
   return filled
 }
@@ -114,12 +111,11 @@ export function containerWithDefaults(container: Container): Container {
 }
 
 /**
- * "Always" if this name may mean another image tomorrow, so that a node must not trust its copy. Otherwise
- * "IfNotPresent".
+ * "Always" if the image has the tag `latest`, so that a node must not trust its copy. Otherwise "IfNotPresent".
  *
  * A name has the form `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`, and a path may have slashes. By convention, the tag `latest`
  * moves to each new image, and other tags never move. A name with neither a tag nor a digest means `latest`. A digest,
- * such as `sha256:0123`, is computed from the content of the image.
+ * such as `sha256:0123`, is computed from the content of the image. If a name has both, only its tag counts here.
  *
  * @lab 2.4 Choose the pull policy
  */
@@ -161,6 +157,12 @@ export function volumeWithDefaults(volume: Volume): Volume {
   if (projected) filled.projected = readable(projected)
   if (hostPath) filled.hostPath = { type: '', ...hostPath }
   return filled
+}
+
+/** In the network of the host, a container port is a port of the host, and the scheduler must know that. */
+function withHostPorts(container: Container): Container {
+  const onHost = (port: ContainerPort) => ({ hostPort: port.containerPort, ...port })
+  return container.ports ? { ...container, ports: container.ports.map(onHost) } : container
 }
 
 /** A container with a limit but no request for a resource requests the limit. */

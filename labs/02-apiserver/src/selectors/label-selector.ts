@@ -32,9 +32,9 @@ export interface LabelRequirement {
  * The requirements of a selector, in the order of the text. An empty text has none. `tokenize` cuts the text into
  * tokens.
  *
- * Commas stand only between requirements. Throw a 400 (`unexpected`) for a string that is not a valid selector: if a
- * part of it were ignored, `kubectl delete` would select too many objects. For `a=b c`, the error is
- * `unexpected('c', "',' or 'end of string'")`.
+ * Commas stand only between requirements. Throw a 400 (`unexpectedAfter`) for a string that is not a valid selector: if
+ * a part of it were ignored, `kubectl delete` would select too many objects. For `a=b c`, the error is
+ * `unexpectedAfter('c', "',' or 'end of string'")`.
  *
  * @lab 2.6 Parse a label selector
  */
@@ -113,7 +113,12 @@ export function parseValueSet(tokens: readonly string[]): { values: string[]; re
   }
 }
 
-/** The error (400) for a token in the wrong place. `found` is undefined at the end of the text. */
+/** The error (400) for a wrong token after a complete requirement. `found` is undefined at the end of the text. */
+export function unexpectedAfter(found: string | undefined, expected: string): StatusError {
+  return badRequest(`found '${found ?? ''}', expected: ${expected}`)
+}
+
+/** The error (400) for a wrong token inside a requirement. `found` is undefined at the end of the text. */
 export function unexpected(found: string | undefined, expected: string): StatusError {
   return badRequest(`unable to parse requirement: found '${found ?? ''}', expected: ${expected}`)
 }

@@ -26,7 +26,7 @@ export function validatePod(object: ApiObject): readonly FieldError[] {
 }
 
 /**
- * All errors in the spec of a pod: in its volumes, init containers, containers and policies, in this order. No two
+ * All errors in the spec of a pod: in its volumes, containers, init containers and policies, in this order. No two
  * volumes, and no two containers of either sort, may have the same name. `path` is where the spec is in the object:
  * "spec", or "spec.template.spec".
  *
@@ -42,7 +42,7 @@ export function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   if (!spec.containers?.length) errors.push(required(`${path}.containers`))
 
   const names = new Set<string>()
-  for (const field of ['initContainers', 'containers'] as const) {
+  for (const field of ['containers', 'initContainers'] as const) {
     for (const [i, container] of (spec[field] ?? []).entries()) {
       const at = `${path}.${field}[${i}]`
       errors.push(...validateContainer(container, at, volumes))

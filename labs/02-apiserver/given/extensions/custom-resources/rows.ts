@@ -67,6 +67,7 @@ function rowOf(definition: CustomResourceDefinition, version: Version, shared: S
     storagePrefix: `${resource.group}/${definition.spec.names.plural}`,
     ...(webhook ? {} : conversionRules(definition, version)),
     hasGeneration: true,
+    statusRaisesGeneration: !status,
     allowUnconditionalUpdate: false,
     ...schemaRules(resource.custom.schema),
     ...selectableRules(version, shared),

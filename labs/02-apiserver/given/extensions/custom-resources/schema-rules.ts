@@ -26,7 +26,18 @@ export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
   const decoded = decodeMetadata(sent)
   const removed: string[] = []
   const object = pruned(decoded.object, pruningSchemaOf(schema), removed) as ApiObject
+  visitValues({ value: object, schema, path: '' }, (place) => removed.push(...pruneEmbeddedMetadata(place)))
   return { ...decoded, object, unknownFields: [...decoded.unknownFields, ...removed].sort() }
+}
+
+/** Removes the unknown fields from the metadata of an embedded object, and returns their paths. */
+function pruneEmbeddedMetadata({ value, schema, path }: Place): string[] {
+  if (!path || !schema['x-kubernetes-embedded-resource'] || !isMap(value) || !isMap(value.metadata)) return []
+  const { object, unknownFields, typeProblem } = decodeMetadata({ metadata: value.metadata })
+  // Validation reports a value of the wrong type.
+  if (typeProblem || unknownFields.length === 0) return []
+  Object.assign(value, { metadata: object.metadata })
+  return unknownFields.map((field) => `${path}.${field}`)
 }
 
 /**
@@ -35,7 +46,7 @@ export function decodeCustom(sent: ApiObject, schema: Schema): DecodedObject {
  */
 export function inSchema<T extends ApiObject>(object: T, schema: Schema | undefined): T {
   const current = schema && (withDefaults(pruned(object, pruningSchemaOf(schema), []), schema) as T)
-  // Shields green code: compares by content, because step 2.17 may return a copy in another order, which a write would
+  // This compares by content, because step 2.17 may return a copy in another order, which a write would
   // store as a new version.
   return !current || isSameJson(current, object) ? object : { ...current, metadata: object.metadata }
 }
@@ -57,8 +68,7 @@ const ANYTHING: Schema = {
 }
 
 /**
- * Shields green code: keeps the promise to `pruned` that each list has `schema.items`, also in a field that may hold
- * any JSON.
+ * The schema with `items` everywhere. `pruned` expects them for each list, also in a field that may hold any JSON.
  */
 function withItems(schema: Schema): Schema {
   const { items, properties, additionalProperties } = schema
