@@ -680,6 +680,18 @@
   file: policies/isolation.ts
   find: "const inbound = ingress.flatMap("
   replace: "const inbound = selecting.flatMap("
+- step: "6.10"
+  name: name-opens-the-numbers-of-all-pods
+  mistake: Looks a named port up in all pods, so a peer is also open at the numbers of unrelated pods.
+  file: policies/isolation.ts
+  find: "portRanges(ports, [])"
+  replace: "portRanges(ports, pods)"
+- step: "6.10"
+  name: name-opens-pods-that-are-no-peers
+  mistake: Opens a named port at every pod that has it, whether the rule lists that pod or not.
+  file: policies/isolation.ts
+  find: "pods.filter(({ ip }) => isPeer(ip))"
+  replace: "pods"
 - step: "6.11"
   name: rejects-replies
   demo: true
@@ -836,14 +848,14 @@
   hint: ipvsChanges
   mistake: Deletes an endpoint that still has open connections.
   file: ipvs.ts
-  find: "if (connections === 0) return"
-  replace: "if (connections >= 0) return"
+  find: "connections === 0 ||"
+  replace: "connections >= 0 ||"
 - step: "6.13"
   name: never-deletes
   mistake: Leaves endpoints with the weight 0 in the table for ever.
   file: ipvs.ts
-  find: "if (connections === 0) return"
-  replace: "if (connections < 0) return"
+  find: "connections === 0 ||"
+  replace: "connections < 0 ||"
 - step: "6.13"
   name: forgets-node-ports
   mistake: Has no virtual server for the node port.
@@ -874,6 +886,12 @@
   file: ipvs.ts
   find: "wanted.affinitySeconds > 0 ?"
   replace: "wanted.affinitySeconds >= 0 ?"
+- step: "6.13"
+  name: drains-udp-too
+  mistake: Keeps a real server of UDP while it has flows, so its clients stay with a pod that is gone.
+  file: ipvs.ts
+  find: " || wanted.protocol !== 'TCP'"
+  replace: ""
 - step: "6.12"
   name: changed-chain-not-flushed
   mistake: Adds the new rules of a chain behind its old ones.

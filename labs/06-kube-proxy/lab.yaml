@@ -275,11 +275,14 @@ steps:
           its `addresses` and each of its `ports`, with the pod's own name as `target`.
   - id: "6.10"
     title: Network policies
+    changed:
+      2.0.0: >-
+        For egress, `isolationOf` opens a named port at each receiving pod only at that pod's own number.
     points: 10
-    hours: 2.5
+    hours: 3
     star: true
     files: [policies/isolation.ts]
-    size: { functions: 2, lines: 32 }
+    size: { functions: 2, lines: 44 }
     tests: [tests/step-10-isolation.test.ts]
     hints:
       peerAddresses:
@@ -301,12 +304,15 @@ steps:
         plan: >-
           For each direction, find the policies that are about the pod and this direction. Without any, the direction is
           undefined. Otherwise, each of their rules gives one entry, so the list may be empty. Decide about `ANYWHERE`
-          before you look up addresses. Named ports are those of `pod` for ingress, and those of `pods` for egress.
+          before you look up addresses. Named ports are those of `pod` for ingress. An egress rule with a name also
+          needs an entry for each pod among its peers.
         recipe: >-
           Keep the policies in the pod's namespace whose `podSelector` matches its labels. Of these, keep those with
           "Ingress" in `policyTypes`. If there is none, leave `ingress` out. Otherwise, map each rule in their `ingress`
           lists to `{ peers, ports }`. `peers` is `[ANYWHERE]` if `from` is missing or empty, and else the
-          `peerAddresses` of all its entries. Do the same for "Egress", `egress` and `to`.
+          `peerAddresses` of all its entries. Do the same for "Egress", `egress` and `to`, with `portRanges(ports, [])`,
+          which leaves the names out. If an egress rule has a named port, add an entry for each pod for which
+          `addressesIn(peers)(ip)` is true: its own address, with `portRanges(ports, [thatPod])`.
   - id: "6.11"
     title: Network policies as rules
     points: 10
@@ -354,8 +360,11 @@ steps:
           chain` for stale ones. End each command with a newline.
   - id: "6.13"
     title: IPVS
+    changed:
+      2.0.0: >-
+        `ipvsChanges` drains only TCP, and deletes an unwanted real server of UDP or SCTP at once.
     points: 10
-    hours: 1.5
+    hours: 2
     star: true
     files: [ipvs.ts]
     size: { functions: 1, lines: 30 }
@@ -367,13 +376,14 @@ steps:
           three cases does a real server have that is not wanted any more?
         plan: >-
           A virtual server is its protocol and its address. Compare the virtual servers first, and then the real servers
-          of each. One that is not wanted but has connections gets the weight 0, and a later call deletes it. If it is
-          wanted again before that, it gets its weight back.
+          of each. One that is not wanted but has TCP connections gets the weight 0, and a later call deletes it. If it
+          is wanted again before that, it gets its weight back.
         recipe: >-
           Identify a virtual server by its part of a command, such as `-t 10.96.5.1:80`. Write `-D` for each that is
           only in `present`. For each wanted one, write `-A` if it is new, and `-E` if its affinity has changed. For its
           real servers, write `-a` if one is new, and `-e` if it has another weight. For those that are only in
-          `present`, write `-d` without connections, and otherwise `-e … -w 0`, unless the weight is 0 already.
+          `present`, write `-d` if there are no connections or the protocol is not TCP, and otherwise `-e … -w 0`,
+          unless the weight is 0 already.
   - id: "6.14"
     title: A whole kube-proxy
     points: 30

@@ -47,7 +47,9 @@ export function virtualServers(
  * The kernel refuses to add what exists, and to change or delete what does not.
  *
  * - New connections go where `wanted` says, at once. A virtual server that is not wanted goes at once, too.
- * - As long as a virtual server is wanted, none of its open `connections` is cut, not even to a pod that is leaving.
+ * - As long as a TCP virtual server is wanted, none of its open `connections` is cut, not even to a pod that is
+ *   leaving.
+ * - With UDP and SCTP, a real server that is not wanted goes at once. Otherwise, a client would stay with a dead pod.
  * - Nothing stays in the table that is neither wanted nor in use.
  * - Each command changes something, so the text is empty if there is nothing to do.
  *
@@ -86,8 +88,8 @@ function serverChanges(present: VirtualServer | undefined, wanted: VirtualServer
     }),
     ...[...before.values()].flatMap(({ address, weight, connections = 0 }) => {
       if (after.has(address)) return []
+      if (connections === 0 || wanted.protocol !== 'TCP') return [`-d ${name} -r ${address}`]
       // With the weight 0, it keeps its connections and gets no new ones. A later call deletes it.
-      if (connections === 0) return [`-d ${name} -r ${address}`]
       return weight === 0 ? [] : [`-e ${name} -r ${address} -m -w 0`]
     }),
   ]

@@ -46,7 +46,7 @@ export function textsBetween(present: Rules, wanted: Rules): string[] {
   const nat = { ...present.nat, ...only(wanted, isNew).nat }
   return [
     ...groups.map((chains) => changesBetween(NO_RULES, emptied(chains))),
-    // Shields green code: `changesBetween` is promised that `present` has the wanted chains that exist, so it does not
+    // `changesBetween` is promised that `present` has the wanted chains that exist, so it does not
     // create them again.
     ...groups.map((chains) => changesBetween(emptied(chains), filled(chains))),
     changesBetween({ ...present, nat }, wanted),

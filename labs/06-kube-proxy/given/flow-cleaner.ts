@@ -46,7 +46,7 @@ export class FlowCleaner {
   }
 
   /**
-   * Shields green code: `staleFlows` compares only addresses, so it gets the flows of one reply port at a time, and is
+   * `staleFlows` compares only addresses, so it gets the flows of one reply port at a time, and is
    * promised that the endpoints which it sees listen at that port.
    */
   #staleOf(

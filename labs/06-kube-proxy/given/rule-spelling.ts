@@ -1,5 +1,5 @@
 /**
- * Gives equal rules equal texts. Shields green code: the steps may spell a rule as they like.
+ * Gives equal rules equal texts. The steps may spell a rule as they like.
  *
  * The kernel prints rules in its own spelling: `-d 10.96.5.1` comes back as `-d 10.96.5.1/32`, and `--or-mark 0x4000`
  * as `--set-xmark 0x4000/0x4000`. If texts were compared as they are, kube-proxy would write such a rule again and
@@ -11,7 +11,7 @@ import { type Match, parseRule } from './iptables-rule.ts'
 import { withSingleSpaces } from './rule-words.ts'
 
 /**
- * Shields green code: a step may write further white space into a rule, which iptables ignores. Without it, the code
+ * A step may write further white space into a rule, which iptables ignores. Without it, the code
  * that reads the texts later need not expect any.
  */
 export function withoutExtraSpaces({ nat, filter }: Rules): Rules {

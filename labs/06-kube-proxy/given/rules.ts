@@ -122,7 +122,7 @@ export function chosenEndpoints(
 function onlyNear(chosen: ChosenEndpoints, near: ReadonlySet<string> | undefined): ChosenEndpoints {
   if (!near) return chosen
   const cluster = chosen.cluster.filter(({ ip }) => near.has(ip))
-  // Shields green code: compares by address, because the lists of `chooseEndpoints` may contain copies of the
+  // This compares by address, because the lists of `chooseEndpoints` may contain copies of the
   // endpoints.
   const used = new Set([...cluster, ...chosen.local].map(({ ip, port }) => `${ip}:${port}`))
   const reachable = chosen.reachable.filter(({ ip, port }) => used.has(`${ip}:${port}`))

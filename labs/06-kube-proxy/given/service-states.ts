@@ -78,7 +78,7 @@ export class ServiceStates {
   #read(key: string): ServiceState | undefined {
     const service = this.#services.get(key)
     if (!service) return undefined
-    const slices = [...(this.#slices.get(key)?.values() ?? [])].map(withLists)
+    const slices = [...(this.#slices.get(key)?.values() ?? [])].map((slice) => forService(service, slice))
     return {
       ports: servicePortsOf(service),
       endpoints: endpointsByServicePort(slices, this.#nodeName),
@@ -117,7 +117,13 @@ export function serviceKeyOf({ metadata }: Stored<EndpointSlice>): string {
   return `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`
 }
 
-/** Shields green code: the API server sends `null` for an empty list of a slice, which its type does not say. */
-function withLists(slice: EndpointSlice): EndpointSlice {
-  return { ...slice, endpoints: slice.endpoints ?? [], ports: slice.ports ?? [] }
+/**
+ * The slice with only the ports that the Service has under the same name and protocol. Its lists are never `null`, which
+ * the API server sends for an empty one.
+ */
+function forService({ spec }: Service, slice: EndpointSlice): EndpointSlice {
+  const portKey = ({ name, protocol }: { name?: string; protocol?: string }) => `${name ?? ''}/${protocol ?? 'TCP'}`
+  const ofService = new Set(spec?.ports?.map(portKey))
+  const ports = (slice.ports ?? []).filter((port) => ofService.has(portKey(port)))
+  return { ...slice, endpoints: slice.endpoints ?? [], ports }
 }

@@ -2,7 +2,9 @@
 import { describe, expect } from 'vitest'
 import type { NetworkPolicy } from '#kit/api/objects.ts'
 import type { AllowedTraffic, Isolation } from '#kit/contracts/network-policy.ts'
+import { addressesIn } from '#proxy/given/policies/cidr.ts'
 import * as isolationModule from '#proxy/policies/isolation.ts'
+import { combinations } from '#testing/all-inputs.ts'
 import { describeValue, inAnyOrder } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
@@ -118,6 +120,10 @@ const WEB_PODS = { podSelector: app('web') }
 const TEAM_B = { namespaceSelector: team('b') }
 const allPortsOf = (...peers: string[]): AllowedTraffic => ({ peers, ports: undefined })
 
+function allows({ peers, ports }: AllowedTraffic, { ip, port }: { ip: string; port: number }): boolean {
+  return addressesIn(peers)(ip) && (ports?.some(({ first, last }) => first <= port && port <= last) ?? true)
+}
+
 /** Without the namespace and the podSelector, if the policy is for shop/db. */
 function describedPolicy({ metadata, spec }: NetworkPolicy): object {
   const isForDb = metadata?.namespace === 'shop' && spec?.podSelector.matchLabels?.app === 'db'
@@ -232,7 +238,7 @@ describe('what a pod may do', () => {
     'is limited to ports',
     {
       scenario: 'The port `http` is 9000 at db, and 8080 at the other pods. No pod has a port `admin`.',
-      rule: 'A rule allows its peers only at its own ports. A named port is a port of the pod that is connected to. For egress, it stands for each number that any pod has under that name.',
+      rule: 'A rule allows its peers only at its own ports. A named port is a port of the pod that is connected to.',
       source,
     },
     () => {
@@ -245,10 +251,6 @@ describe('what a pod may do', () => {
         { ingress: [http, { from: [WEB_PODS] }] },
         { ingress: [{ peers: [ANYWHERE], ports: [tcp(9000)] }, allPortsOf(WEB)] },
       )
-      expectPorts(
-        { policyTypes: ['Egress'], egress: [http] },
-        { egress: [{ peers: [ANYWHERE], ports: [tcp(8080), tcp(9000)] }] },
-      )
       const range = { to: [WEB_PODS], ports: [{ port: 5000, endPort: 5010, protocol: 'UDP' }, { port: 80 }] }
       expectPorts(
         { policyTypes: ['Egress'], egress: [range] },
@@ -257,6 +259,34 @@ describe('what a pod may do', () => {
       noteRule('A name that no pod has allows no port. A rule that lists no ports allows all.')
       expectPorts({ ingress: [{ ports: [{ port: 'admin' }] }] }, { ingress: [{ peers: [ANYWHERE], ports: [] }] })
       expectPorts({ ingress: [{ ports: [] }] }, { ingress: [allPortsOf(ANYWHERE)] })
+    },
+  )
+
+  labTest(
+    'reaches each pod only at its own number for a named port',
+    {
+      scenario:
+        'web may connect to the port `http`, which is 9000 at db (10.244.1.6), and 8080 at the stranger (10.244.2.7). 192.0.2.1 is no pod.',
+      rule: 'A named port is a port of the one pod that receives the connection. A port with a number is open at all peers.',
+      source,
+    },
+    () => {
+      const special = pod('shop', 'db', '10.244.1.6', { ports: [{ name: 'http', protocol: 'TCP', number: 9000 }] })
+      const targets = combinations({ ip: ['10.244.1.6', '10.244.2.7', '192.0.2.1'], port: [53, 8080, 9000] })
+      function openWith(to: Peers, ports: { port: string | number }[]): string[] {
+        noteInput({ to, ports })
+        const forWeb = policy({ podSelector: app('web'), policyTypes: ['Egress'], egress: [{ to, ports }] })
+        const { egress = [] } = isolationOf(web, [forWeb], [web, special, stranger], NAMESPACES)
+        const open = [...targets].filter((target) => egress.some((entry) => allows(entry, target)))
+        return open.map(({ ip, port }) => `${ip}:${port}`).sort()
+      }
+      const http = { port: 'http' }
+      expect(openWith([{ podSelector: app('db') }], [http])).toEqual(['10.244.1.6:9000'])
+      expect(openWith([], [http])).toEqual(['10.244.1.6:9000', '10.244.2.7:8080'])
+      expect(openWith([{ ipBlock: { cidr: '10.244.2.0/24' } }], [http])).toEqual(['10.244.2.7:8080'])
+      expect(openWith([], [{ port: 'admin' }])).toEqual([])
+      const peers = [{ podSelector: app('db') }, { ipBlock: { cidr: '192.0.2.0/24' } }]
+      expect(openWith(peers, [http, { port: 53 }])).toEqual(['10.244.1.6:53', '10.244.1.6:9000', '192.0.2.1:53'])
     },
   )
 

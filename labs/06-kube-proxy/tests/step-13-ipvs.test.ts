@@ -207,6 +207,10 @@ describe('the changes', () => {
       noteRule('A change of session affinity keeps the virtual server, with its real servers and their connections.')
       const sticky = { affinitySeconds: 600 }
       expectResult(withSecond(1, 3), [server(sticky)], withSecond(1, 3, sticky))
+      noteRule('Only TCP is drained. A real server of UDP or SCTP that is not wanted goes at once.')
+      for (const protocol of ['UDP', 'SCTP'] as const) {
+        expectResult(withSecond(1, 3, { protocol }), [server({ protocol, realServers: [first] })])
+      }
       noteRule('A virtual server that is not wanted is deleted, even if it has open connections.')
       expectResult(withSecond(1, 3), [])
     },

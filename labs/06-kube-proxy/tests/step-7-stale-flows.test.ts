@@ -37,14 +37,14 @@ describe('a UDP flow to a Service', () => {
     'stays with an endpoint that still answers',
     {
       scenario:
-        '10.244.1.1 is terminating and serving, and .2 is ready but not serving. .3 and .4 are neither ready nor serving.',
-      rule: 'An endpoint answers if it is ready or serving. A terminating one keeps its clients, as with TCP.',
+        '10.244.1.1 is terminating and serving, and .2 is ready and serving. .3 and .4 are neither ready nor serving.',
+      rule: 'An endpoint answers if it is serving. A terminating one keeps its clients, as with TCP.',
       source,
     },
     () => {
       const endpoints = [
         endpoint('10.244.1.1', { ready: false, terminating: true }),
-        endpoint('10.244.1.2', { serving: false }),
+        endpoint('10.244.1.2'),
         endpoint('10.244.1.3', { ready: false, serving: false }),
         endpoint('10.244.1.4', { ready: false, serving: false, terminating: true }),
       ]

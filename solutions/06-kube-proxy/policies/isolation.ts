@@ -7,8 +7,8 @@
  */
 import type { NetworkPolicy } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
-import type { Isolation, NamespaceLabels, PodInfo } from '#kit/contracts/network-policy.ts'
-import { withoutRanges } from '#proxy/given/policies/cidr.ts'
+import type { AllowedTraffic, Isolation, NamespaceLabels, PodInfo } from '#kit/contracts/network-policy.ts'
+import { addressesIn, withoutRanges } from '#proxy/given/policies/cidr.ts'
 import { portRanges } from '#proxy/given/policies/pod-info.ts'
 
 type Spec = NonNullable<NetworkPolicy['spec']>
@@ -56,9 +56,10 @@ export function peerAddresses(
  * - A rule allows each of its peers at each of its ports. A rule that lists no peers allows all addresses.
  * - If one rule allows a connection, no other rule or policy can forbid it. But two rules never combine to allow a
  *   connection that neither of them allows alone.
- * - A named port is a port of the pod that receives the connection. For ingress, look the name up in `pod`. For egress,
- *   look it up in all of `pods`, because any of them may be the receiver.
+ * - A named port is a port of the one pod that receives the connection. For ingress, that is `pod`. For egress, each of
+ *   `pods` among the rule's peers may have another number for the name, or none, and is open only at its own number.
  *   `portRanges(rule.ports, somePods)` gives the `ports` of a rule, and looks up names in `somePods`.
+ *   `addressesIn(cidrs)` gives a function that says whether an address is in these ranges.
  *
  * Two cases must not open anything by accident: a policy without rules, and a rule whose peers match no pod today.
  *
@@ -87,7 +88,25 @@ export function isolationOf(
       ingress: inbound.map(({ from, ports }) => ({ peers: addresses(from), ports: portRanges(ports, [pod]) })),
     }),
     ...(egress.length > 0 && {
-      egress: outbound.map(({ to, ports }) => ({ peers: addresses(to), ports: portRanges(ports, pods) })),
+      egress: outbound.flatMap(({ to, ports }) => egressTo(addresses(to), ports, pods)),
     }),
   }
+}
+
+/**
+ * What one egress rule allows: its numbered ports at all of its peers, and its named ports at each pod on its own.
+ *
+ * @solution-only
+ */
+function egressTo(
+  peers: readonly string[],
+  ports: Parameters<typeof portRanges>[0],
+  pods: readonly PodInfo[],
+): AllowedTraffic[] {
+  const numbered = { peers, ports: portRanges(ports, []) }
+  const names = (ports ?? []).filter(({ port }) => typeof port === 'string')
+  if (names.length === 0) return [numbered]
+  const isPeer = addressesIn(peers)
+  const receivers = pods.filter(({ ip }) => isPeer(ip))
+  return [numbered, ...receivers.map((one) => ({ peers: [`${one.ip}/32`], ports: portRanges(names, [one]) }))]
 }

@@ -78,7 +78,7 @@ export function endpointsOfSlices(slices: readonly Stored<EndpointSlice>[]): Rea
 }
 
 /**
- * Shields green code: step 6.9 is promised a subset as in an Endpoints object, which has neither `null` nor "" as the
+ * Step 6.9 is promised a subset as in an Endpoints object, which has neither `null` nor "" as the
  * name of a port. `ready` is true if it is not given.
  */
 function subsetOf({ endpoints, ports }: EndpointSlice): EndpointSubset {

@@ -78,7 +78,7 @@ export function policyInFamily(policy: NetworkPolicy, family: IpFamily): Network
     const cidr = peer.ipBlock?.cidr
     if (!cidr) return peer
     if (familyOf(cidr) !== family) return { ipBlock: { cidr, except: [cidr] } }
-    // Shields green code: step 6.10 may return a range without exceptions as it is, and "/32" would then be one
+    // Step 6.10 may return a range without exceptions as it is, and "/32" would then be one
     // address.
     return cidr.endsWith('/32') ? { ipBlock: { ...peer.ipBlock, cidr: markRange(cidr) } } : peer
   }

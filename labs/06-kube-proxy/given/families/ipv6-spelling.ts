@@ -39,7 +39,7 @@ const REPLIES = [
 const REPLY = /(?<=--reject-with )\S+/g
 
 /**
- * Shields green code: whatever spelling of a rule the tests of the steps accept, the result means the same to
+ * Whatever spelling of a rule the tests of the steps accept, the result means the same to
  * `ip6tables`.
  */
 export function toIp6tables(text: string): string {

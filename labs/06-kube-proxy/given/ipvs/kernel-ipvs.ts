@@ -68,7 +68,7 @@ export class KernelIpvs {
         .filter(({ name }) => served.has(name))
         .flatMap((port) => this.#serversOf(port, state).map((server) => ({ server, owner: port.name }))),
     )
-    const present = (await applier.list()).map(withoutUdpConnections)
+    const present = await applier.list()
     if (present.some(({ realServers }) => realServers.some(({ weight }) => weight === 0))) syncAgain()
     const changes = ipvsChanges(
       present,
@@ -141,7 +141,7 @@ export class KernelIpvs {
 }
 
 /**
- * Shields green code: the tests of step 6.13 accept any options in a deletion, but `ipvsadm` accepts only those that
+ * The tests of step 6.13 accept any options in a deletion, but `ipvsadm` accepts only those that
  * say what to delete.
  */
 function withPlainDeletions(changes: string): string {
@@ -155,10 +155,4 @@ function withPlainDeletions(changes: string): string {
 
 function keyOf({ protocol, address }: VirtualServer): string {
   return `${protocol} ${address}`
-}
-
-/** A UDP flow has no end. If it counted as an open connection, its client would stay with a pod that is gone. */
-function withoutUdpConnections(server: VirtualServer): VirtualServer {
-  if (server.protocol !== 'UDP') return server
-  return { ...server, realServers: server.realServers.map((realServer) => ({ ...realServer, connections: 0 })) }
 }

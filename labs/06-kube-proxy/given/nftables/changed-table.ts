@@ -74,7 +74,7 @@ function renewSets(present: NodeTable, wanted: NodeTable): { commands: string; a
   return { commands: commands.join(''), after: { ...present, chains: { ...present.chains, ...emptied } } }
 }
 
-/** Shields green code: step 6.12 may end its text without a newline, but further commands may follow. */
+/** Step 6.12 may end its text without a newline, but further commands may follow. */
 function withLastNewline(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n`
 }

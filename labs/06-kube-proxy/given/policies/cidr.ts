@@ -15,9 +15,10 @@ export function withoutRanges(cidr: string, exceptions: readonly string[] = []):
   )
 }
 
-/** Returns a test for an address. As in rules, "/32" is one address in both families. */
+/** Returns a test for an address. As in rules, "/32" is one address in both families, and "0.0.0.0/0" is all of them. */
 export function addressesIn(cidrs: readonly string[]): (ip: string) => boolean {
   const all = new Set(cidrs)
+  if (all.has('0.0.0.0/0')) return () => true
   const ranges = cidrs.flatMap((cidr) => (cidr.endsWith('/32') ? [] : (parseCidr(cidr) ?? [])))
   return (ip) => {
     const { family, number = -1n } = parseIp(ip) ?? {}

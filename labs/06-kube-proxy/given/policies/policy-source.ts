@@ -17,7 +17,6 @@ import type { EndpointsByServicePort } from '#kit/contracts/proxy.ts'
 import { mergeRules, type Rules } from '#kit/contracts/proxy-rules.ts'
 import { isolationOf } from '#proxy/policies/isolation.ts'
 import { policyRules } from '#proxy/policies/policy-rules.ts'
-import { withNumberedEgress } from './named-ports.ts'
 import { podInfoOf } from './pod-info.ts'
 
 export interface PolicySourceOptions {
@@ -59,11 +58,10 @@ export class PolicySource {
     const all = pods.list().flatMap((pod) => podInfoOf(pod) ?? [])
     const here = pods.list().filter(({ spec }) => spec?.nodeName === this.#options.nodeName)
     const labels = Object.fromEntries(namespaces.list().map(({ metadata }) => [metadata.name, metadata.labels ?? {}]))
-    const numbered = policies.map((policy) => withNumberedEgress(policy, all, labels))
     const perPod = here
       .flatMap((pod) => podInfoOf(pod) ?? [])
       .sort((a, b) => (a.ip < b.ip ? -1 : 1))
-      .map((pod) => policyRules(pod, isolationOf(pod, numbered, all, labels)))
+      .map((pod) => policyRules(pod, isolationOf(pod, policies, all, labels)))
     return mergeRules(nameServerRules(endpoints), ...perPod)
   }
 

@@ -55,9 +55,10 @@ export function peerAddresses(
  * - A rule allows each of its peers at each of its ports. A rule that lists no peers allows all addresses.
  * - If one rule allows a connection, no other rule or policy can forbid it. But two rules never combine to allow a
  *   connection that neither of them allows alone.
- * - A named port is a port of the pod that receives the connection. For ingress, look the name up in `pod`. For egress,
- *   look it up in all of `pods`, because any of them may be the receiver.
+ * - A named port is a port of the one pod that receives the connection. For ingress, that is `pod`. For egress, each of
+ *   `pods` among the rule's peers may have another number for the name, or none, and is open only at its own number.
  *   `portRanges(rule.ports, somePods)` gives the `ports` of a rule, and looks up names in `somePods`.
+ *   `addressesIn(cidrs)` gives a function that says whether an address is in these ranges.
  *
  * Two cases must not open anything by accident: a policy without rules, and a rule whose peers match no pod today.
  *
