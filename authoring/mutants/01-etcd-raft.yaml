@@ -957,12 +957,6 @@
   file: watch/watcher.ts
   find: "request.startRevision : revision + 1"
   replace: "request.startRevision : revision"
-- step: "1.8"
-  name: starts-at-a-negative-revision
-  mistake: Takes a negative start revision as it is.
-  file: watch/watcher.ts
-  find: "request.startRevision > 0 ?"
-  replace: "request.startRevision !== 0 ?"
 - step: "1.9"
   name: reads-from-a-deposed-leader
   hint: releaseReads

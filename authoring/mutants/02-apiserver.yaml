@@ -220,12 +220,6 @@
   find: "...(type !== 'ExternalName' && {"
   replace: "...(type !== 'Unheard' && {"
 - step: "2.4"
-  name: host-network-overwrites-the-host-port
-  mistake: With hostNetwork, a hostPort that the user has set is overwritten.
-  file: kinds/pod-defaults.ts
-  find: "{ hostPort: port.containerPort, ...port }"
-  replace: "{ ...port, hostPort: port.containerPort }"
-- step: "2.4"
   name: false-becomes-true
   mistake: "Overwrites a false of the user, so a load balancer gets node ports that it must not have."
   file: kinds/service-defaults.ts

@@ -1,6 +1,8 @@
 /** Inputs for which the tests of lab 2 accept several answers. Here, the solution keeps to that of Kubernetes. */
 import { beforeEach, expect, it } from 'vitest'
 import { ANONYMOUS, authenticate } from '#apiserver/auth/authenticate.ts'
+import { nodeMay } from '#apiserver/auth/node-authorizer.ts'
+import { attributes } from '#apiserver/given/auth/rule-cover.ts'
 import { deploymentSpecWithDefaults } from '#apiserver/kinds/deployment.ts'
 import { updatedMetadata } from '#apiserver/metadata.ts'
 import { resourceVerb } from '#apiserver/request-info.ts'
@@ -51,4 +53,19 @@ it('leaves a rollingUpdate beside the strategy Recreate for validation to refuse
 it('refuses a template without a spec', () => {
   const labels = { app: 'web' }
   expect(validateSelectorAndTemplate({ matchLabels: labels }, { metadata: { labels } }, 'Always')).not.toEqual([])
+})
+
+it('says "unable to parse requirement" only for an error inside a requirement', () => {
+  expect(() => parseLabelSelector('a b')).toThrow(/^unable to parse requirement: found 'b'/)
+  expect(() => parseLabelSelector('a=b c')).toThrow(/^found 'c'/)
+})
+
+it.each([
+  { verb: 'delete', resource: 'nodes', name: 'node-1' },
+  { verb: 'list', resource: 'endpoints', namespace: 'shop' },
+  { verb: 'list', resource: 'persistentvolumeclaims', namespace: 'shop', name: 'disk' },
+])('does not let a kubelet $verb $resource', (request) => {
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'disk' } }]
+  const pod = { metadata: { name: 'web', namespace: 'shop' }, spec: { containers: [], volumes } }
+  expect(nodeMay('node-1', attributes(request), [pod])).toBe(false)
 })
