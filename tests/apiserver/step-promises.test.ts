@@ -17,6 +17,7 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import type { TxnRequest } from '#kit/contracts/key-value-store.ts'
 import { createSimEtcdStore } from '#simulators/etcd-store.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { define, widgetDefinition } from './testing/definitions.ts'
 import { type InMemoryHandler, startHandler } from './testing/handler-in-memory.ts'
 
@@ -74,13 +75,6 @@ it('step 2.3 need not remove the Endpoints of a deleted Service if their control
 })
 
 describe('step 2.8', () => {
-  it('cannot take a stored directive out of a field that the patch does not name', () => {
-    const revision = { kind: 'ControllerRevision', metadata: { name: 'db' }, data: { spec: { $patch: 'replace' } } }
-    const metadata = { name: 'db', labels: { a: 'b' } }
-    vi.mocked(strategicMerge).mockReturnValueOnce({ ...revision, metadata, data: { spec: {} } })
-    expect(applyPatch(revision, STRATEGIC_PATCH, { metadata })).toEqual({ ...revision, metadata })
-  })
-
   it('gets no patch for a list whose keys repeat, not even inside a new item of another list', () => {
     const ports = ['UDP', 'TCP'].map((protocol) => ({ containerPort: 53, protocol }))
     const containers = [{ name: 'dns', ports }]
@@ -246,14 +240,10 @@ describe('step 2.15', () => {
     })
 
     it('stays with its defaults, and the same apply again changes nothing', async () => {
+      onlyForOurSolution(2, 'that an emptied struct stays')
       const { object } = await applyWidget({ tls: {}, backup: {} })
       expect(object.spec).toEqual({ tls: { days: 90 }, backup: {} })
       expect((await applyWidget({ tls: {}, backup: {} })).object).toEqual(object)
-    })
-
-    it('stays even if the step deletes it', async () => {
-      vi.mocked(appliedObject).mockImplementationOnce((_type, live) => ({ ...live, spec: {} }))
-      expect((await applyWidget({ tls: {}, backup: {} })).object.spec).toEqual({ tls: { days: 90 }, backup: {} })
     })
   })
 

@@ -45,7 +45,8 @@ export function appliedObject(
   const merged = mergeApplied(type, live, config)
   // A struct counts as applied, or as wanted, if one of its fields does.
   const unwanted = difference(withStructs(type, before), withStructs(type, wanted))
-  return (withoutFields(type, merged, unwanted) ?? {}) as object
+  // A struct that is applied as `{}` may just have lost its last field, so the configuration is merged in again.
+  return mergeApplied(type, withoutFields(type, merged, unwanted) ?? {}, config) as object
 }
 
 export interface Conflict {
