@@ -5,7 +5,14 @@
  */
 
 /** By step: the titles of these tests. */
-const NEWER_TESTS: Readonly<Record<string, readonly string[]>> = {}
+const NEWER_TESTS: Readonly<Record<string, readonly string[]>> = {
+  '2.4': [
+    'depends only on the tag if there is also a digest',
+    'gets no hostPort, because it may be a template',
+    'with externalIPs has traffic from outside, too',
+  ],
+  '6.10': ['reaches each pod only at its own number for a named port'],
+}
 
 /** @param failed the full titles of the tests that the repair fails */
 export function failsOnlyNewerTests(step: string, failed: readonly string[], rules: number): boolean {

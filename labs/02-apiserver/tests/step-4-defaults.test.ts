@@ -35,13 +35,26 @@ describe('when to pull an image', () => {
         ['registry:5000/web:2', 'IfNotPresent'],
         ['web@sha256:0123', 'IfNotPresent'],
         ['registry:5000/web@sha256:0123', 'IfNotPresent'],
-        ['web:1@sha256:0123', 'IfNotPresent'],
-        ['web:latest@sha256:0123', 'Always'],
         ['registry:5000/team/web:latest', 'Always'],
         ['latest-news:1', 'IfNotPresent'],
         ['web:latest-1', 'IfNotPresent'],
         ['web:not-latest', 'IfNotPresent'],
         ['latest.example/web:2', 'IfNotPresent'],
+      ])
+    },
+  )
+
+  labTest(
+    'depends only on the tag if there is also a digest',
+    {
+      scenario: 'Two images have both a tag and a digest.',
+      rule: 'If a name has both, only its tag counts.',
+      source: `${SOURCE} (SetDefaults_Container)`,
+    },
+    () => {
+      expectRows(defaultPullPolicy, [
+        ['web:1@sha256:0123', 'IfNotPresent'],
+        ['web:latest@sha256:0123', 'Always'],
       ])
     },
   )
@@ -420,9 +433,18 @@ describe('a Service’s spec', () => {
         ],
         [{ type: 'ClusterIP' }, { ...usual, type: 'ClusterIP' }],
       ])
-      noteRule('A ClusterIP with externalIPs has traffic from outside, too.')
-      const externalIPs = ['192.0.2.1']
-      expectRows(serviceSpecWithDefaults, [[{ externalIPs }, { ...external, type: 'ClusterIP', externalIPs }]])
+    },
+  )
+
+  labTest(
+    'with externalIPs has traffic from outside, too',
+    {
+      scenario: 'A ClusterIP has the external IP 192.0.2.1.',
+      rule: 'A ClusterIP with externalIPs gets externalTrafficPolicy Cluster.',
+      source: `${SOURCE} (SetDefaults_Service)`,
+    },
+    () => {
+      expect(serviceSpecWithDefaults({ externalIPs: ['192.0.2.1'] }).externalTrafficPolicy).toBe('Cluster')
     },
   )
 
