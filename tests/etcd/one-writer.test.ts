@@ -5,7 +5,7 @@
  * Two writers share a disk in memory. Each can be stopped before and after every operation on it.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openFileDisk } from '#cluster/small/file-disk.ts'
@@ -13,7 +13,7 @@ import { startMember } from '#etcd/given/member.ts'
 import { StateMachine } from '#etcd/given/server/state-machine.ts'
 import { Storage } from '#etcd/given/server/storage.ts'
 import type { Disk } from '#etcd/given/wal/disk.ts'
-import { takeOver } from '#etcd/given/wal/fence.ts'
+import { isWriterMark, takeOver } from '#etcd/given/wal/fence.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
@@ -181,7 +181,55 @@ describe.each([
   })
 })
 
-it('a member whose directory another one has taken over acknowledges nothing, and says why', async () => {
+describe.each([
+  ['no space', { code: 'ENOSPC' }],
+  ['a quota, which Node has no name for', { code: 'UNKNOWN', errno: -constants.errno.EDQUOT }],
+])('on a disk that refuses new files because of %s', (_cause, fields) => {
+  const refuse = () => {
+    throw Object.assign(new Error('The disk is full.'), fields)
+  }
+
+  it.each([openBig, openSmall])('a member starts with all its entries, and fences the earlier one', async (open) => {
+    const disk = new MemoryDisk()
+    const old = await open(stoppable(disk, async () => {}))
+    await old.append(1, 'old')
+    const successor = await open({ ...stoppable(disk, async () => {}), create: refuse })
+    expect(successor.authors).toEqual(['old'])
+    await expect(old.append(2, 'old')).rejects.toThrow('has taken over')
+  })
+
+  it("a copy of the data, which has no mark, gives up the log's reserve for one", async () => {
+    const disk = new MemoryDisk()
+    disk.put(`${DATA}/wal/reserve`, Buffer.from('reserve'))
+    const files = stoppable(disk, async () => {})
+    const create = (path: string) => (disk.exists(`${DATA}/wal/reserve`) ? refuse() : files.create(path))
+    await takeOver(DATA, () => {}, { ...files, create })
+    expect((await disk.list(DATA)).filter(isWriterMark)).toHaveLength(1)
+  })
+})
+
+it.each(['listenPeerUrls', 'listenClientUrls'])(
+  'a second start with the same %s leaves the member alone',
+  async (same) => {
+    const dataDirectory = mkdtempSync(join(tmpdir(), 'one-writer-'))
+    const freeUrls = async () => [`http://127.0.0.1:${await freePort()}`]
+    const urls = { listenClientUrls: await freeUrls(), listenPeerUrls: await freeUrls() }
+    const options = { name: 'a', dataDirectory, initialCluster: `a=${urls.listenPeerUrls}`, log: silentLog, ...urls }
+    const member = await startMember(options)
+    const client = createEtcdClient({ endpoints: urls.listenClientUrls })
+    onTestFinished(async () => {
+      client.close()
+      await member.stop()
+      rmSync(dataDirectory, { recursive: true })
+    })
+    const other = Object.keys(urls).find((name) => name !== same)!
+    await expect(startMember({ ...options, [other]: await freeUrls() })).rejects.toThrow('EADDRINUSE')
+    await eventually(() => client.put({ key: 'after' }))
+    expect((await client.range({ key: 'after' })).count).toBe(1)
+  },
+)
+
+it('a member whose directory another one has taken over answers no read or write, and says why', async () => {
   const dataDirectory = mkdtempSync(join(tmpdir(), 'one-writer-'))
   onTestFinished(() => rmSync(dataDirectory, { recursive: true }))
   async function start() {
@@ -199,6 +247,8 @@ it('a member whose directory another one has taken over acknowledges nothing, an
   const successor = await start()
   await eventually(() => successor.client.put({ key: 'k-outside' }))
 
+  await expect(old.client.range({ key: 'k-outside' })).rejects.toThrow()
+  old.onFatal.mockClear()
   const refused = expect(old.client.put({ key: 'k-inside' })).rejects.toThrow()
   await expect.poll(() => String(old.onFatal.mock.lastCall)).toContain(`has taken over ${dataDirectory}`)
   await expect(old.member.stop()).rejects.toThrow('has taken over')

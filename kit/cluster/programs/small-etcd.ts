@@ -1,5 +1,6 @@
 /** Process entry: a member of the small etcd of step 1.14. */
 import { randomInt, randomUUID } from 'node:crypto'
+import { holdPorts } from '#etcd/given/server/hold-ports.ts'
 import { restoreRaft } from '#etcd/given/small/restore-raft.ts'
 import { startMember } from '#etcd/small-etcd.ts'
 import { systemClock as clock } from '#kit/contracts/clock.ts'
@@ -27,19 +28,28 @@ export const start: StartProgram = async (argv) => {
   endAtAnyError(log)
   const tls = { certFile: flags.certFile, keyFile: flags.keyFile, caFile: flags.trustedCaFile }
   const peerUrls = new Map(flags.initialCluster.split(',').map((member) => member.split('=') as [string, string]))
-  // First the port: a second process of this member must not take the file over.
+  // First the ports: a second process of this member must not take the file over.
   const network = await openPeerNetwork(flags.listenPeerUrls, peerUrls, tls)
-  const { records, disk } = await openFileDisk(flags.dataDir, (error) => {
+  const releaseClientPort = await holdPorts([flags.listenClientUrls])
+  releaseClientPort()
+  const { records, disk, checkWriter } = await openFileDisk(flags.dataDir, (error) => {
     log.error('this member stops, because it can no longer store its votes and entries', error)
     process.exit(1)
   })
   const raft = restoreRaft(flags.name, [...peerUrls.keys()], records, randomInt(2 ** 31))
-  await serveStore(
-    flags.listenClientUrls,
-    tls,
-    startMember({ raft, disk, network, clock, uniqueId: () => randomUUID() }),
-    log,
-  )
+  const member = startMember({ raft, disk, network, clock, uniqueId: () => randomUUID() })
+  const store: typeof member = {
+    // The learner's member may be an instance of a class, whose methods a spread would lose.
+    compareAndPut: (...args) => member.compareAndPut(...args),
+    watch: (...args) => member.watch(...args),
+    async list(...args) {
+      const list = await member.list(...args)
+      // A process that has taken the data over may have acknowledged writes that this one has never seen.
+      checkWriter()
+      return list
+    },
+  }
+  await serveStore(flags.listenClientUrls, tls, store, log)
   log.info(`serving, with ${records.length} records from its disk`)
 
   let told = ''

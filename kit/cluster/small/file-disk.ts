@@ -12,7 +12,7 @@ export async function openFileDisk(
   directory: string,
   onFailure: (error: unknown) => void,
   fileSystem = systemDisk,
-): Promise<{ readonly records: DiskRecord[]; readonly disk: Disk; close(): Promise<void> }> {
+): Promise<{ readonly records: DiskRecord[]; readonly disk: Disk; checkWriter(): void; close(): Promise<void> }> {
   const files = await takeOver(directory, onFailure, fileSystem)
   const path = join(directory, 'log.jsonl')
   const bytes = files.exists(path) ? await files.read(path) : Buffer.alloc(0)
@@ -37,7 +37,7 @@ export async function openFileDisk(
     last.catch(onFailure)
     return last
   }
-  return { records, disk: { append }, close: () => file.close() }
+  return { records, disk: { append }, checkWriter: () => files.checkWriter?.(), close: () => file.close() }
 }
 
 function parseLines(lines: Buffer, path: string): DiskRecord[] {
@@ -49,7 +49,7 @@ function parseLines(lines: Buffer, path: string): DiskRecord[] {
     } catch {
       throw new Error(
         `Line ${records.length + 1} of ${path} is damaged. ` +
-          `"npm run cluster -- down --delete-data" with this cluster's --name deletes all its data.`,
+          'To delete all data of this cluster, put its name into: npm run cluster -- down --delete-data --name NAME',
       )
     }
     at = end + 1

@@ -2,6 +2,7 @@
  * The composition root: one etcd member, from its options to a running server.
  */
 import { readFile } from 'node:fs/promises'
+import { createSecureContext } from 'node:tls'
 import type { SnapshotPolicy } from '#etcd/wal/replay-after.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { createLog } from '#kit/contracts/log.ts'
@@ -14,9 +15,11 @@ import type { MemberAttributes } from './server/command.ts'
 import { Engine } from './server/engine.ts'
 import type { EngineOptions } from './server/engine-options.ts'
 import { startGrpcServer } from './server/grpc-server.ts'
+import { holdPorts } from './server/hold-ports.ts'
 import { beginWithSnapshot } from './server/initial-snapshot.ts'
 import { DEFAULT_QUOTA_BYTES } from './server/space.ts'
 import type { PeerTls } from './transport/peer-link.ts'
+import { startPeerTransport } from './transport/peer-transport.ts'
 import { takeOver } from './wal/fence.ts'
 
 /** Paths of PEM files. */
@@ -72,7 +75,19 @@ const CATCH_UP_ENTRIES = 5_000
  */
 const STOP_AFTER_REMOVAL_MS = 1000
 
+/** A start that fails because of its ports or certificates leaves the data directory to the process that has it. */
 export async function startMember(options: MemberOptions): Promise<RunningComponent> {
+  const releasePeerPorts = await holdPorts(options.listenPeerUrls)
+  try {
+    const releaseClientPorts = await holdPorts(options.listenClientUrls)
+    releaseClientPorts()
+    return await startWithPorts(options, releasePeerPorts)
+  } finally {
+    releasePeerPorts()
+  }
+}
+
+async function startWithPorts(options: MemberOptions, releasePeerPorts: () => void): Promise<RunningComponent> {
   const { name, dataDirectory, listenClientUrls, clock = systemClock, log = createLog(`etcd ${name}`) } = options
   const { heartbeatIntervalMs = 100, electionTimeoutMs = 1000, watchProgressIntervalMs = 600_000 } = options
   if (electionTimeoutMs < 5 * heartbeatIntervalMs) {
@@ -80,6 +95,8 @@ export async function startMember(options: MemberOptions): Promise<RunningCompon
   }
   const clientTls = options.clientTls && (await readClientTls(options.clientTls))
   const peerTls = options.peerTls && (await readPeerTls(options.peerTls))
+  // This throws if a certificate or a key is invalid.
+  for (const tls of [clientTls, peerTls]) if (tls) createSecureContext(tls)
 
   const flags: JoiningFlags = { initialClusterState: 'new', initialClusterToken: DEFAULT_TOKEN, ...options }
   const onFatal = options.onFatal ?? (() => {})
@@ -96,6 +113,10 @@ export async function startMember(options: MemberOptions): Promise<RunningCompon
     listenPeerUrls: options.listenPeerUrls,
     currentPeerUrls: peerUrls,
     peerTls,
+    startTransport(transport) {
+      releasePeerPorts()
+      return startPeerTransport(transport)
+    },
     heartbeatIntervalMs,
     electionTimeoutMs,
     preVote: options.preVote ?? true,

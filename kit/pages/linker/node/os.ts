@@ -9,3 +9,4 @@ export const release = () => 'page'
 export const tmpdir = () => '/tmp'
 export const totalmem = () => 8 * GIGABYTE
 export const endianness = () => (new Uint8Array(new Uint16Array([1]).buffer)[0] === 1 ? 'LE' : 'BE')
+export const constants = { errno: {} }

@@ -16,7 +16,7 @@ export interface EngineOptions {
   /** Peer URLs by member id. They count before those that the cluster has stored. */
   readonly currentPeerUrls?: ReadonlyMap<string, readonly string[]>
   readonly peerTls?: PeerTls | undefined
-  /** For members in the same process, which need no sockets. */
+  /** Members in the same process replace it, because they need no sockets. */
   readonly startTransport?: typeof startPeerTransport
   readonly heartbeatIntervalMs: number
   readonly electionTimeoutMs: number

@@ -195,7 +195,9 @@ export class Engine {
 
   /** Resolves when a read from our own store sees all writes that were acknowledged before the call. */
   async waitForFreshRead(): Promise<void> {
-    return this.#reads.wait()
+    await this.#reads.wait()
+    // A process that has taken the data over may have acknowledged writes that this one has never seen.
+    this.#options.disk?.checkWriter?.()
   }
 
   /** Resolves with the members after the change. Works on every member, not only on the leader. */

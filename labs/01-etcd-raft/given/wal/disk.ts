@@ -10,6 +10,7 @@
  */
 import { existsSync, fdatasync, fdatasyncSync, writeSync } from 'node:fs'
 import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises'
+import { constants } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { rename, syncDirectory } from '#kit/system/files.mjs'
@@ -19,6 +20,8 @@ export interface Disk {
   readonly isSimulated?: boolean
   /** Tells this process's temporary files from those of another writer: see `fence.ts`. */
   readonly writerId?: string
+  /** Throws if another process has taken the directory over: see `fence.ts`. */
+  readonly checkWriter?: () => void
   /** The answer is quick enough to wait for. */
   exists(path: string): boolean
   /** The names in a directory, sorted; the directory is made if there is none. */
@@ -158,7 +161,10 @@ export async function listWithoutTemporary(disk: Disk, directory: string): Promi
   return disk.list(directory)
 }
 
-/** Whether the error means that the disk is full. That is temporary; other disk errors are not. */
+/** Whether the error means that the disk or the user's quota is full. That is temporary; other disk errors are not. */
 export function isDiskFull(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && (error.code === 'ENOSPC' || error.code === 'EDQUOT')
+  if (!(error instanceof Error)) return false
+  const { code, errno } = error as NodeJS.ErrnoException
+  // Node has no name for an exceeded quota, so only the number tells it.
+  return code === 'ENOSPC' || errno === -constants.errno.EDQUOT
 }

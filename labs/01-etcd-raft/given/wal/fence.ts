@@ -8,6 +8,7 @@
  * Guarantee: the new writer finds all that an earlier one has acknowledged, and the earlier one cannot change it.
  *
  * - A sync ends with a check. If the mark is still there, the next writer has not read the data yet.
+ * - A linearizable read ends with a check, too, so the earlier writer does not answer with outdated values.
  * - The new writer continues in a copy of the log's last file, which open files cannot reach: see `replaceWithCopy`.
  * - Temporary files have their writer's id in their names. The new writer deletes them, so a late rename fails.
  *
@@ -16,7 +17,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
-import { type Disk, type DiskFile, listWithoutTemporary, systemDisk } from './disk.ts'
+import { type Disk, type DiskFile, isDiskFull, listWithoutTemporary, systemDisk } from './disk.ts'
+import { RESERVE } from './reserve.ts'
 
 const MARK = 'writer-'
 
@@ -43,7 +45,7 @@ export async function takeOver(directory: string, onLost: (error: Error) => void
   // This creates the directory.
   await disk.list(directory)
   // First our mark, then the list: of two processes that start at once, at least one sees the other.
-  await (await disk.create(mark)).close()
+  await createMark(disk, directory, mark)
   for (const name of await disk.list(directory)) {
     if (isWriterMark(name) && name !== MARK + writerId) await fenced.remove(join(directory, name))
   }
@@ -51,10 +53,27 @@ export async function takeOver(directory: string, onLost: (error: Error) => void
   return fenced
 }
 
+/**
+ * Even an empty file needs space on some file systems, and counts towards a quota. A member must start all the same, so it
+ * then renames the mark of an earlier writer, or frees the space of the log's reserve.
+ */
+async function createMark(disk: Disk, directory: string, mark: string): Promise<void> {
+  try {
+    await (await disk.create(mark)).close()
+  } catch (error) {
+    if (!isDiskFull(error)) throw error
+    const earlier = (await disk.list(directory)).find(isWriterMark)
+    if (earlier) return disk.rename(join(directory, earlier), mark)
+    await disk.remove(join(directory, 'wal', RESERVE))
+    await (await disk.create(mark)).close()
+  }
+}
+
 /** Checks before each change, and after each sync. So a file that was opened after a takeover is never changed. */
 function withChecks(disk: Disk, check: () => void): Disk {
   return {
     ...disk,
+    checkWriter: check,
     create: async (path) => fileWithChecks(await disk.create(path), check),
     open: async (path) => fileWithChecks(await disk.open(path), check),
     async rename(from, to) {

@@ -9,11 +9,12 @@ import { type Disk, type DiskFile, isDiskFull, replaceFile } from './disk.ts'
 
 export type Reserve = Awaited<ReturnType<typeof openReserve>>
 
-const NAME = 'reserve'
+/** The name of the file. */
+export const RESERVE = 'reserve'
 
 /** If the disk is full now, there is no reserve. It is created at a later start. */
 export async function openReserve(disk: Disk, directory: string, bytes: number) {
-  const path = join(directory, NAME)
+  const path = join(directory, RESERVE)
   let isThere = bytes > 0 && (await make(disk, path, bytes))
   return {
     /** Deletes the file. False if it was deleted already. */
