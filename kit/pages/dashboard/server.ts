@@ -102,8 +102,14 @@ function send(response: ServerResponse, code: number, type: string, body: string
 /** Each event is the whole view: a page that has missed some is right again with the next one. */
 function sendChanges({ view, onChange }: DashboardOptions, response: ServerResponse): void {
   response.writeHead(200, { ...HEADERS, 'content-type': 'text/event-stream' })
-  const tell = () => response.write(`data: ${JSON.stringify(view())}\n\n`)
+  let isOutdated = false
+  const tell = () => {
+    // A page that does not read gets only the newest view when it reads again, so no views pile up in memory.
+    isOutdated = response.writableNeedDrain
+    if (!isOutdated) response.write(`data: ${JSON.stringify(view())}\n\n`)
+  }
   tell()
+  response.on('drain', () => isOutdated && tell())
   response.on('close', onChange(tell))
 }
 
