@@ -6,6 +6,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import modules from 'node:module'
+import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { handOverCaches } from '#kit/system/hand-over.mjs'
@@ -15,10 +16,10 @@ import { registerHook } from '#loading/hook.mjs'
 import { TO_LAB } from '#loading/ways-in.mjs'
 import { installPackages } from './install/install-packages.mjs'
 import { helpOf, listCommands } from './launch/help.mjs'
-import { isSupported, SUPPORTED } from './launch/node-version.mjs'
+import { problemOfNode } from './launch/node-version.mjs'
 import { describeStepNumber, describeUnknownFlag } from './launch/test-flags.mjs'
 import { useDockerContext } from './launch/use-docker-context.mjs'
-import { keptFlags, withoutSeparator } from './shell/kept-flags.mjs'
+import { isDryRun, keptFlags, withoutSeparator } from './shell/kept-flags.mjs'
 import { isWindowsShell, setVariable } from './shell/user-shell.mjs'
 
 const here = dirname(fileURLToPath(import.meta.url))
@@ -171,13 +172,18 @@ function presentCommands() {
 }
 
 function checkNode() {
-  if (isSupported(process.versions.node)) return
-  console.error(`Brain & Muscle needs Node.js ${SUPPORTED}; this is ${process.versions.node}.`)
+  const problem = problemOfNode(process.versions.node, process.platform, [root, tmpdir()])
+  if (!problem) return
+  console.error(problem)
   console.error('Install a current version from your system or https://nodejs.org, then run the command again.')
   process.exit(1)
 }
 
 function checkKeptFlags() {
+  if (isDryRun()) {
+    console.error('npm has kept --dry-run for itself, and this command has no dry run. Nothing has changed.')
+    process.exit(2)
+  }
   const kept = keptFlags(command, helpOf(fileOf(command)))
   if (kept.length === 0) return
   console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)

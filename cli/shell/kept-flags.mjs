@@ -29,6 +29,13 @@ export function keptFlags(command, help, environment = process.env) {
   return [...new Set(help.match(/--[a-z][a-z-]*/g))].filter((flag) => !harmless.includes(flag) && isKept(flag))
 }
 
+/** Whether npm has kept its own `--dry-run`. It runs the script all the same, and no command of the kit has a dry run. */
+export function isDryRun(environment = process.env) {
+  return Object.entries(environment).some(
+    ([name, value]) => /^npm_config_dry_?run$/i.test(name) && value && value !== 'false',
+  )
+}
+
 /**
  * npm removes the first `--` from a script's arguments. pnpm, yarn and bun may pass it on. It stands among the first
  * three words, or before a flag. Any other one belongs to an inner command, as in `incident run kubectl exec web -- ls`.
