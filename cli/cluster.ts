@@ -5,10 +5,10 @@
  * `up`: the same as npm start.
  *
  * `down [--delete-data]`: stops the cluster, and cleans up after a crash. Its objects, certificates and logs are kept,
- * unless you add --delete-data.
+ * unless you add --delete-data. If you have other clusters than "default", that needs --name.
  *
- * `restore [COPY]`: gives a stopped cluster the objects that it had before your code of lab 1 or 2 ran. Without a name,
- * it takes the newest copy. The present data is set aside. If you have a small cluster, too, it needs --name.
+ * `restore [COPY]`: gives a stopped cluster the objects that it had before your code of lab 1, 2 or 4 ran. Without a name,
+ * it takes the newest copy. The present data is set aside. If you have other clusters than "default", it needs --name.
  *
  * `clean NAME`: removes a Docker volume or network that was left behind when you deleted a cluster's folder. "npm run
  * doctor" lists them.
@@ -111,11 +111,11 @@ try {
 }
 
 function readFlags(args: string[]) {
-  const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true })
+  const { values, positionals, tokens } = parseArgs({ args, options: OPTIONS, allowPositionals: true, tokens: true })
+  const names = tokens.filter((token) => token.kind === 'option' && token.name === 'name')
+  if (names.length > 1) throw new UsageError('Name only one cluster at a time. Nothing has changed.')
   const deleteData = values['delete-data']
   const name = values.name ?? usualCluster()
-  if (deleteData && name !== (values.name ?? 'default'))
-    throw new UsageError(`Say whose data to delete: --name ${name} or --name default.`)
   const flags = { namespace: 'default', ...values, name, isNamed: values.name !== undefined, deleteData }
   return { flags, given: Object.keys(values), positionals }
 }

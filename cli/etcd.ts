@@ -13,7 +13,9 @@
  *
  * `--peer-cert-file FILE`, `--peer-key-file FILE`, `--peer-trusted-ca-file FILE`: use TLS between the members, too.
  *
- * `--mine`: run your code of lab 1 instead of the solution.
+ * Later starts keep these files. To drop them, type `--cert-file none` or `--peer-cert-file none`.
+ *
+ * `--mine`: run your code of lab 1 instead of the solution. The data is copied first.
  *
  * `--json`: print one line of JSON when the cluster is ready.
  *
@@ -22,7 +24,8 @@
 
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { type CertificateFiles, type EtcdAlone, startEtcdAlone } from '#cluster/processes/etcd-alone.ts'
+import { type EtcdAlone, startEtcdAlone } from '#cluster/processes/etcd-alone.ts'
+import type { CertificateFiles } from '#cluster/processes/etcd-alone-record.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
@@ -31,7 +34,7 @@ import { describeError } from '#kit/contracts/log.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
-import { setVariable } from './shell/user-shell.mjs'
+import { setVariable, shellWord } from './shell/user-shell.mjs'
 
 type Flags = ReturnType<typeof readFlags>
 
@@ -80,6 +83,7 @@ async function run(flags: Flags): Promise<number> {
     clientTls: certificates(flags['cert-file'], flags['key-file'], flags['trusted-ca-file'], ''),
     peerTls: peerCertificates(flags),
   })
+  for (const note of notesOf(etcd, flags)) console.error(paint.open(note))
   try {
     const isReady = await etcd.waitUntilReady(READY_WITHIN_MS, stopping.signal)
     if (!isReady && !stopping.signal.aborted) return sayWhyNot(etcd)
@@ -90,6 +94,25 @@ async function run(flags: Flags): Promise<number> {
     await etcd.stop()
     if (stopping.signal.aborted && !flags.json) console.error('Stopped. The data is kept for the next start.')
   }
+}
+
+function notesOf({ record, copy }: EtcdAlone, flags: Flags): string[] {
+  const kept = [
+    ['cert-file', record.clientTls],
+    ['peer-cert-file', record.peerTls],
+  ] as const
+  const notes = kept.flatMap(([flag, files]) =>
+    files && !flags[flag]
+      ? `This start keeps --${flag} ${files.certFile}. To drop it on purpose, add --${flag} none.`
+      : [],
+  )
+  if (copy) {
+    notes.push(
+      `A mistake in your lab 1 can damage the data, so it was copied to ${relative('.', copy)}. To go back, stop etcd, ` +
+        `and replace the members' folders in ${flags['data-dir']} with those of the copy.`,
+    )
+  }
+  return notes
 }
 
 /** The first signal ends the members in order, the second at once. */
@@ -110,8 +133,9 @@ function say(etcd: EtcdAlone, flags: Flags): void {
     return
   }
   const endpoints = etcd.members.map(({ clientUrl }) => clientUrl).join(',')
-  const tls = flags['cert-file'] ? ` --cacert ${flags['trusted-ca-file'] ?? flags['cert-file']}` : ''
-  const identity = flags['trusted-ca-file'] ? ' --cert CLIENT.crt --key CLIENT.key' : ''
+  const { clientTls } = etcd.record
+  const tls = clientTls ? ` --cacert ${shellWord(clientTls.trustedCaFile ?? clientTls.certFile)}` : ''
+  const identity = clientTls?.trustedCaFile ? ' --cert CLIENT.crt --key CLIENT.key' : ''
   const lines = [
     `${paint.good('Ready')}: ${counted(etcd.members.length, 'member')}.`,
     ...etcd.members.map(({ name, clientUrl, logFile }) => `    ${name}  ${clientUrl}   log: ${relative('.', logFile)}`),
@@ -146,7 +170,8 @@ function certificates(
   keyFile: string | undefined,
   trustedCaFile: string | undefined,
   prefix: string,
-) {
+): CertificateFiles | 'none' | undefined {
+  if (certFile === 'none' && !keyFile && !trustedCaFile) return 'none'
   if (!certFile && !keyFile && !trustedCaFile) return undefined
   if (!certFile || !keyFile) throw new UsageError(`--${prefix}cert-file and --${prefix}key-file must be set together`)
   return {
@@ -156,9 +181,9 @@ function certificates(
   }
 }
 
-function peerCertificates(flags: Flags): Required<CertificateFiles> | undefined {
+function peerCertificates(flags: Flags): Required<CertificateFiles> | 'none' | undefined {
   const files = certificates(flags['peer-cert-file'], flags['peer-key-file'], flags['peer-trusted-ca-file'], 'peer-')
-  if (!files) return undefined
+  if (!files || files === 'none') return files
   if (!files.trustedCaFile)
     throw new UsageError('--peer-cert-file needs --peer-trusted-ca-file: members verify each other with it')
   return { ...files, trustedCaFile: files.trustedCaFile }

@@ -1,6 +1,9 @@
 /**
  * `npm start [-- options]`: starts a Kubernetes cluster on this machine, and runs it until you press Ctrl-C.
  *
+ * A cluster keeps the flags on which its data depends, so later starts need not repeat them: --small, --etcd-endpoints,
+ * --encryption-provider-config, --ip-family dual, and --nodes above 2. To drop one, type it with another value.
+ *
  * `--name NAME`: clusters with different names run side by side. The default is "default".
  *
  * `--nodes COUNT`: 1 to 9. The default is 2.
@@ -25,7 +28,7 @@
  *
  * `--port PORT`: the port of the API server. The default is 6443 (with --small, 7443), or the next free one.
  *
- * `--etcd-endpoints URLS`: use a running etcd, such as http://127.0.0.1:2379.
+ * `--etcd-endpoints URLS`: use a running etcd, such as http://127.0.0.1:2379. With "none", the cluster has its own again.
  *
  * `--eviction-hard THRESHOLDS`: when nodes evict pods, such as memory.available<100Mi.
  *
@@ -36,6 +39,7 @@
  * `--scheduler-config FILE`: a KubeSchedulerConfiguration with profiles for the scheduler.
  *
  * `--encryption-provider-config FILE`: an EncryptionConfiguration that says which resources to encrypt in etcd.
+ * With "none", the cluster no longer uses one.
  *
  * `--audit-policy-file FILE`: which requests to the API server to log.
  *
@@ -59,7 +63,7 @@ import {
 import { describeHolder, type Holder, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
-import { commandOf, recordTypedStart } from '#cluster/processes/start-command.ts'
+import { commandOf, recordTypedStart, type TypedStart, withFlagsInAdvice } from '#cluster/processes/start-command.ts'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
@@ -68,7 +72,7 @@ import { paint } from '#course/terminal/stdout-paint.ts'
 import { isUsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './up/cluster-options.ts'
-import { type CompletedStart, withDataFlags } from './up/data-flags.ts'
+import { withDataFlags } from './up/data-flags.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { giveUpWaiting, stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, ownCodeLines, type StartupResult, sayHowToUse } from './up/messages.ts'
@@ -79,7 +83,7 @@ const AFTER_CTRL_C = 130
 
 surviveClosedTerminal()
 try {
-  process.exitCode = await up(readUpFlags(process.argv.slice(2)))
+  process.exitCode = await up(readUpFlags(process.argv.slice(2)).name)
 } catch (error) {
   console.error(explained(error))
   if (!isUsageError(error)) offerReport(repositoryRoot)
@@ -88,8 +92,8 @@ try {
 // A boot that was interrupted may still wait for something.
 process.exit()
 
-async function up(flags: UpFlags): Promise<number> {
-  const directory = clusterDirectory(flags.name)
+async function up(name: string): Promise<number> {
+  const directory = clusterDirectory(name)
   await demandRightsFor(directory)
   // This process keeps the lock until it exits. With --detach, the process that it starts takes the lock over.
   const lock = await lockCluster(directory, 'supervisor', process.send && process.ppid)
@@ -97,13 +101,15 @@ async function up(flags: UpFlags): Promise<number> {
     console.error(await whyNotAgain(directory, lock.holder))
     return 1
   }
-  // Before the boot: one that fails cleans up, and must not do so in another cluster's directory.
-  claimDirectory(directory, isAllSmall(flags.small))
   // The start that has spawned this process has kept --detach for itself.
-  const typed = withDataFlags(directory, typedStart([...process.argv.slice(2), ...(process.send ? ['--detach'] : [])]))
-  // The start may fail for that reason, so this cannot wait until the cluster is ready.
-  if (typed.warning) console.error(`${paint.open(typed.warning)}\n`)
-  if (!flags.detach) return bootHere({ ...flags, lock }, typed)
+  const isSpawned = process.send !== undefined
+  const typed = typedStart([...process.argv.slice(2), ...(isSpawned ? ['--detach'] : [])])
+  const { flags, start, notes } = withDataFlags(directory, typed)
+  // This comes before the boot, because a boot that fails cleans up, and must not do so in another cluster's directory.
+  claimDirectory(directory, isAllSmall(flags.small))
+  // The start may fail because of such a flag, so this cannot wait until the cluster is ready.
+  for (const note of notes) console.error(`${paint.open(note)}\n`)
+  if (!flags.detach || isSpawned) return bootHere({ ...flags, detach: false, lock }, start)
   lock.stopRefreshing()
   return bootDetached(flags)
 }
@@ -119,7 +125,7 @@ async function whyNotAgain(directory: ClusterDirectory, holder: Holder): Promise
   ].join('\n')
 }
 
-async function bootHere(flags: UpFlags, { start, warning }: CompletedStart): Promise<number> {
+async function bootHere(flags: UpFlags, start: TypedStart): Promise<number> {
   process.on('SIGTERM', giveUpWaiting)
   // With --detach, another process needs them.
   const { createCluster } = await import('#cluster/boot/boot.ts')
@@ -151,14 +157,19 @@ async function bootHere(flags: UpFlags, { start, warning }: CompletedStart): Pro
   }
   if (interruption.requested()) return untilStopped()
   if (failure !== undefined) {
+    failure = withFlagsInAdvice(failure, start)
     console.error(`\n${failure}`)
     offerReport(repositoryRoot)
     starter.tell({ ready: false, failure })
     await cluster.stop()
     return 1
   }
-  const limits = warning ? [...findings.limits, warning] : findings.limits
-  const outcome = { tookMs: Date.now() - startedMs, faults: findings.faults, limits }
+  const complete = (texts: readonly string[]) => texts.map((text) => withFlagsInAdvice(text, start))
+  const outcome = {
+    tookMs: Date.now() - startedMs,
+    faults: complete(findings.faults),
+    limits: complete(findings.limits),
+  }
   recordTypedStart(cluster.directory, start)
   starter.tell({ ready: true, outcome })
   sayHowToUse(cluster.directory, flags, outcome)

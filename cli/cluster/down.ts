@@ -4,6 +4,7 @@ import {
   type ClusterDirectory,
   clusterDirectories,
   clusterDirectory,
+  deleteCommand,
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
@@ -16,10 +17,14 @@ import { tearDown } from '#cluster/operations/teardown.ts'
 import { contentsOf, describeHolder, holderOf, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { startCommand } from '#cluster/processes/start-command.ts'
+import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
+import { demandName } from './demand-name.ts'
 
-export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
+export async function down(flags: { name: string; isNamed: boolean; deleteData?: boolean }): Promise<void> {
+  const { name, isNamed, deleteData } = flags
+  if (deleteData && !isNamed) demandName('down --delete-data')
   const directory = clusterDirectory(name)
   await demandRightsFor(directory)
   const holder = await holderOf(directory)
@@ -33,8 +38,8 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   })
   const said = {
     running:
-      `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it. ` +
-      '(--delete-data deletes it.)',
+      `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it.\n` +
+      `To delete its data: ${deleteCommand(name)}`,
     leftovers: `Removed what was left of the cluster "${name}" after a crash. ${start} continues with it.`,
     nothing: `The cluster "${name}" was not running, and nothing was removed.`,
   }
@@ -77,8 +82,10 @@ export async function adopt({ name }: { name: string }, volume: string): Promise
   if ('holder' in lock) throw new UsageError(describeHolder(directory, lock.holder))
   const before = volumeOf(directory)?.name
   await adoptVolume(createEngineClient(), directory, volume).finally(lock.release)
-  console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
-  console.log('If the data is that of a small cluster, that start needs --small, as in: npm start -- --small')
+  console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again:`)
+  console.log(`    ${startCommand(directory)}`)
+  if (!hasSmallData(directory))
+    console.log(`If the data is that of a small cluster, use: npm start -- --small --name ${name}`)
   if (before && before !== volume) console.log(`The volume that it had before, ${before}, has not been changed.`)
 }
 

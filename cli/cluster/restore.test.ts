@@ -36,7 +36,7 @@ function damagedCluster() {
 it('needs a name if there is a small cluster, and then names even the default one in its advice', async () => {
   const { directory, data, output } = damagedCluster()
   claimDirectory(clusterDirectory('small'), true)
-  await expect(restore({ name: 'default', isNamed: false }, '')).rejects.toThrow(/--name small\n.*--name default$/)
+  await expect(restore({ name: 'default', isNamed: false }, '')).rejects.toThrow(/--name default\n.*--name small$/)
   expect(data()).toBe('damaged')
   expect(describeWayBack(readWayBack(directory)!, 'default', 'If so')).toMatch(/restore \S+ --name default$/)
 

@@ -1,6 +1,6 @@
-/** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1 or 2 ran. */
+/** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1, 2 or 4 ran. */
 import { forgetAccepted } from '#cluster/data/accepted-code.ts'
-import { type ClusterDirectory, clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { type ClusterDirectory, clusterDirectory, deleteCommand } from '#cluster/data/cluster-directory.ts'
 import { dateOfCopy, isSetAside, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
 import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
@@ -10,13 +10,13 @@ import { handOverCluster } from '#cluster/operations/hand-over-cluster.ts'
 import { describeHolder, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { orphanedComponents } from '#cluster/processes/running-state.ts'
-import { hasSmallData, SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
+import { demandName } from './demand-name.ts'
 
 /** @param wanted the name of a copy, or empty for the newest one */
 export async function restore({ name, isNamed }: { name: string; isNamed: boolean }, wanted: string): Promise<void> {
   const directory = clusterDirectory(name)
-  if (!isNamed && name !== SMALL_CLUSTER) refuseIfSmallIsPossible(wanted)
+  if (!isNamed) demandName(`restore ${wanted}`.trim())
   await demandRightsFor(directory)
   const lock = await lockCluster(directory, 'command')
   const isRunning = () => new UsageError(`The cluster "${name}" is running. Stop it first: ${commandFor(name, 'down')}`)
@@ -50,8 +50,8 @@ async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise
 
   if (copies.length === 0) {
     throw new UsageError(
-      `The cluster "${name}" has no copy of its data. A copy is made when your lab 1 or 2 starts on existing data.\n` +
-        `To begin with an empty cluster: ${command('down --delete-data')}`,
+      `The cluster "${name}" has no copy of its data. A copy is made when your lab 1, 2 or 4 starts on existing data.\n` +
+        `To begin with an empty cluster: ${deleteCommand(name)}`,
     )
   }
   if (!restored)
@@ -65,16 +65,4 @@ async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise
   if (setAside)
     console.log(`The data that it had until now is set aside. To undo this: ${command(`restore ${setAside}`)}`)
   if (others.length > 0) console.log(['If this copy is damaged, too, choose another one:', ...others].join('\n'))
-}
-
-/** Without `--name`, `down` stops the small cluster if only that one runs. The next command then means it, too. */
-function refuseIfSmallIsPossible(wanted: string): void {
-  if (!hasSmallData(clusterDirectory(SMALL_CLUSTER))) return
-  const words = `restore ${wanted}`.trim()
-  throw new UsageError(
-    [
-      'Say which cluster to restore, because you have a small one, too. Nothing has changed.',
-      ...[SMALL_CLUSTER, 'default'].map((name) => `    ${commandFor(name, words)}`),
-    ].join('\n'),
-  )
 }

@@ -16,7 +16,7 @@ import { readLayout } from '#cluster/network/layout.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { describeHolder, livingHolderOfLock } from '#cluster/processes/cluster-lock.ts'
 import { orphanedComponents, readState, runningState, stoppedNotes } from '#cluster/processes/running-state.ts'
-import { startCommand } from '#cluster/processes/start-command.ts'
+import { recordedStart, startCommand, withFlagsInAdvice } from '#cluster/processes/start-command.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
@@ -58,9 +58,10 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   codeNotes?.unshift(...heldBackNotes(name, state))
   if (codeNotes?.length) console.log(`\n${paint.open(codeNotes.join('\n'))}`)
   if (json || orphans.length > 0 || !lastStartOf(directory)) return
-  if (podCheck?.result === 'failed') console.log(`\nThe start has found a problem:\n${paintFault(podCheck.message)}`)
-  if (podCheck?.result === 'not checked') console.log(`\n${paint.open(podCheck.message)}`)
-  // All else is said, so an engine that is off or hangs is no failure of this command.
+  const say = (text: string) => console.log(withFlagsInAdvice(text, recordedStart(directory)))
+  if (podCheck?.result === 'failed') say(`\nThe start has found a problem:\n${paintFault(podCheck.message)}`)
+  if (podCheck?.result === 'not checked') say(`\n${paint.open(podCheck.message)}`)
+  // The status has been printed, so the command has succeeded even if the engine is off or hangs.
   const deadline = setTimeout(() => process.exit(), ANSWER_TIMEOUT_MS)
   const problem = await problemAtEngine(createEngineClient(), directory).catch(() => undefined)
   clearTimeout(deadline)

@@ -12,9 +12,11 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startEtcdAlone } from '#cluster/processes/etcd-alone.ts'
+import { completeChoices, writeEtcdRecord } from '#cluster/processes/etcd-alone-record.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { compileCommand } from '#loading/commands.mjs'
 import { eventually } from '#testing/eventually.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
@@ -148,6 +150,10 @@ describe('npm run etcd', () => {
         /holds a cluster with --members 3 and --client-port \d+.*choose another --data-dir/,
       )
 
+      await expect(startEtcdAlone({ dataDirectory: directory, onDeath: () => {} })).rejects.toThrow(
+        'is in use by process',
+      )
+
       second.child.kill('SIGTERM')
       expect(await second.exit()).toBe(0)
       expect(await processesIn(directory), 'processes left').toEqual([])
@@ -160,8 +166,11 @@ describe('npm run etcd', () => {
     async () => {
       const port = String(await basePort())
       const mine = join(directory, 'mine')
+      writeFiles(mine, [['etcd-1/earlier', 'data']])
       const own = kept(etcd('--data-dir', mine, '--client-port', port, '--members', '1', '--mine'))
       await own.said(/Lab 1 \(etcd with Raft\): you have written nothing/)
+      const [, copy] = await own.said(/it was copied to (.+?)\. To go back/)
+      expect([...readFiles(copy!)]).toEqual([['etcd-1/earlier', 'data']])
       own.child.kill('SIGTERM')
       expect(await own.exit()).toBe(0)
     },
@@ -185,6 +194,16 @@ describe('npm run etcd', () => {
     },
     LIMIT_MS,
   )
+
+  it('keeps its certificates until they are dropped', () => {
+    const clientTls = { certFile: 'a.crt', keyFile: 'a.key' }
+    const folder = join(directory, 'tls')
+    // This is the record as version 1.6 writes it.
+    writeFiles(folder, [['founded.json', '{ "members": 1, "clientPort": 2479 }']])
+    writeEtcdRecord(folder, completeChoices(folder, { clientTls }))
+    expect(completeChoices(folder, {})).toEqual({ members: 1, clientPort: 2479, clientTls })
+    expect(completeChoices(folder, { clientTls: 'none' }).clientTls).toBeUndefined()
+  })
 
   it('refuses a port that is in use', async () => {
     const clientPort = await basePort()

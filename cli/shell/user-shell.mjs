@@ -18,6 +18,11 @@ export function shellWord(value) {
   return isWindowsShell() && !PLAIN_WORD.test(value) ? quotedForPowerShell(value) : bashWord(value)
 }
 
+/** The reverse of `shellWord`, for either shell. @param {string} word */
+export function fromShellWord(word) {
+  return word.startsWith("'") ? word.slice(1, -1).replace(/'\\''|''/g, "'") : word
+}
+
 /** @param {string} value */
 function bashWord(value) {
   return PLAIN_WORD.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`

@@ -70,19 +70,25 @@ export function readUpFlags(args: string[]): UpFlags {
     runtime: oneOf('--runtime', values.runtime, RUNTIMES),
     cloud: values.cloud,
     port: ifGiven(values.port, (text) => wholeNumber('--port', text, 1, 65_535)),
-    etcdEndpoints: ifGiven(values['etcd-endpoints'], endpoints),
+    etcdEndpoints: ifGiven(unlessNone(values['etcd-endpoints']), endpoints),
     evictionHard: values['eviction-hard'],
     proxyMode: ifGiven(values['proxy-mode'], (text) => oneOf('--proxy-mode', text, PROXY_MODES)),
     ipFamily: ifGiven(values['ip-family'], (text) => oneOf('--ip-family', text, IP_FAMILIES)),
     // Components run in other folders.
     schedulerConfig: ifGiven(values['scheduler-config'], resolve),
-    encryptionProviderConfig: ifGiven(values['encryption-provider-config'], resolve),
+    encryptionProviderConfig: ifGiven(unlessNone(values['encryption-provider-config']), resolve),
+    endsEncryption: values['encryption-provider-config'] === 'none',
     auditPolicyFile: ifGiven(values['audit-policy-file'], resolve),
     without: values.without?.split(',').map((name) => oneOf('--without', name, MAY_BE_LEFT_OUT)),
     detach: values.detach,
     trace: values.trace,
     inProcess: values['in-process'],
   }
+}
+
+/** The value "none" drops a flag that the cluster would otherwise keep: see `data-flags.ts`. */
+function unlessNone(value: string | undefined): string | undefined {
+  return value === 'none' ? undefined : value
 }
 
 function checkWatch(values: Readonly<Record<string, string | boolean | undefined>>, args: readonly string[]): void {

@@ -1,49 +1,63 @@
-/** The flags on which a cluster's data depends. A start that lacks one says so, and the record keeps it. */
-import { relative } from 'node:path'
+/**
+ * The flags on which a cluster's data depends. A start that lacks one uses the recorded one, and says so. To drop such a
+ * flag, the user types it with another value.
+ */
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
-import { commandOf, nameOfFlag, recordedStart, recordFile, type TypedStart } from '#cluster/processes/start-command.ts'
+import { commandOf, nameOfFlag, recordedStart, type TypedStart } from '#cluster/processes/start-command.ts'
+import { hasSmallData } from '#cluster/small/small-cluster.ts'
+import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
+import { readUpFlags, type UpFlags } from './cluster-options.ts'
+import { argumentsOf } from './typed-start.ts'
 
 interface DataFlag {
   readonly flag: RegExp
-  /** What happens without it. */
-  readonly harm: string
-  /** With one of these flags, a start would refuse it. */
-  readonly excludedBy?: RegExp
+  /** Completes "This start keeps FLAG, because". */
+  readonly reason: string
+  /** What to type to drop the flag. */
+  readonly dropWith: string
 }
 
 const DATA_FLAGS: readonly DataFlag[] = [
-  { flag: /^--encryption-provider-config /, harm: 'encrypted objects cannot be read, and new ones are not encrypted' },
-  { flag: /^--etcd-endpoints /, harm: 'the objects in that etcd are missing' },
-  { flag: /^--nodes [3-9]$/, harm: 'only two nodes run, and pods with volumes on the others cannot start' },
   {
-    flag: /^--ip-family dual$/,
-    harm: 'the IPv6 addresses of Services do not work',
-    excludedBy: /^--(small|proxy-mode ipvs|runtime containerd|runtime cri-o)/,
+    flag: /^--encryption-provider-config (?!none$)/,
+    reason: 'objects are encrypted with its keys',
+    dropWith: '--encryption-provider-config none',
   },
+  { flag: /^--etcd-endpoints (?!none$)/, reason: 'the objects are in that etcd', dropWith: '--etcd-endpoints none' },
+  { flag: /^--nodes 0*[3-9]$/, reason: 'pods and volumes may be on these nodes', dropWith: '--nodes 2' },
+  { flag: /^--ip-family dual$/, reason: 'Services may have IPv6 addresses', dropWith: '--ip-family ipv4' },
 ]
 
 export interface CompletedStart {
+  readonly flags: UpFlags
   /** What to record, and to recommend. */
   readonly start: TypedStart
-  /** Undefined if nothing was lacking. */
-  readonly warning?: string
+  /** One for each flag that was added. */
+  readonly notes: readonly string[]
 }
 
-/** A flag that is typed with another value is not lacking. */
+/** Throws if a typed flag cannot be used with a recorded one. */
 export function withDataFlags(directory: ClusterDirectory, typed: TypedStart): CompletedStart {
-  const lacking = recordedStart(directory).flags.flatMap((flag) => {
+  const isTyped = (flag: string) => typed.flags.some((each) => nameOfFlag(each) === nameOfFlag(flag))
+  const withAdded = (added: readonly string[]) => ({ ...typed, flags: [...typed.flags, ...added] })
+  const kept = recordedStart(directory).flags.flatMap((flag) => {
     const rule = DATA_FLAGS.find((each) => each.flag.test(flag))
-    const isOverruled = typed.flags.some(
-      (each) => nameOfFlag(each) === nameOfFlag(flag) || rule?.excludedBy?.test(each),
-    )
-    return rule && !isOverruled ? [{ flag, harm: rule.harm }] : []
+    if (!rule || isTyped(flag)) return []
+    const note =
+      `This start keeps ${flag}, because ${rule.reason}.\n` +
+      `To drop it on purpose: ${commandOf(withAdded([rule.dropWith]))}`
+    return [{ flag, note }]
   })
-  if (lacking.length === 0) return { start: typed }
-  const start = { ...typed, flags: [...typed.flags, ...lacking.map(({ flag }) => flag)] }
-  const lines = [
-    ...lacking.map(({ flag, harm }) => `This start lacks ${flag}, which the cluster had before. So ${harm}.`),
-    `Stop the cluster, and start it with: ${commandOf(start)}`,
-    `If the change is intended, delete ${relative(process.cwd(), recordFile(directory))} to end this warning.`,
-  ]
-  return { start, warning: lines.join('\n') }
+  if (hasSmallData(directory) && !isTyped('--small')) {
+    const note = `This start keeps --small, because the cluster "${directory.name}" is a small one. A big one needs another --name.`
+    kept.push({ flag: '--small', note })
+  }
+  const start = withAdded(kept.map(({ flag }) => flag))
+  const notes = kept.map(({ note }) => note)
+  try {
+    return { flags: readUpFlags(argumentsOf(start)), start, notes }
+  } catch (error) {
+    if (!isUsageError(error)) throw error
+    throw new UsageError([(error as Error).message, ...notes].join('\n'))
+  }
 }

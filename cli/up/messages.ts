@@ -87,7 +87,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     `    ${asOwner(`npm run cluster -- kill kube-scheduler${name}`)}`,
     `    npm run cluster -- status${name}`,
     'Watch the cluster in your browser:',
-    `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}`,
+    `    npm run dashboard${name && ` --${name}`}`,
     '',
   ]
   const isReady = faults.length === 0

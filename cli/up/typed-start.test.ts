@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { clusterDirectory, createDirectories } from '#cluster/data/cluster-directory.ts'
-import { recordTypedStart, startCommand, watchCommand } from '#cluster/processes/start-command.ts'
+import { recordTypedStart, startCommand, watchCommand, withFlagsInAdvice } from '#cluster/processes/start-command.ts'
+import { ALL_SMALL, claimDirectory } from '#cluster/small/small-cluster.ts'
 import { withDataFlags } from './data-flags.ts'
-import { typedStart } from './typed-start.ts'
+import { argumentsOf, typedStart } from './typed-start.ts'
 
 const base = mkdtempSync(join(tmpdir(), 'typed-start-'))
 const directory = clusterDirectory('default', base)
@@ -56,30 +57,58 @@ it('advice to start with another flag keeps the recorded ones that go with it', 
   expect(watchCommand(directory, [3])).toBe('npm start -- --mine 3 --watch --cloud --runtime docker --nodes 3')
 })
 
+it('advice with one flag gets the other flags of the start', () => {
+  expect(withFlagsInAdvice('Or type "npm start -- --runtime fake".', typed('--name demo --mine 3 --cloud'))).toBe(
+    'Or type "npm start -- --runtime fake --name demo --mine 3".',
+  )
+})
+
+it.each(['keys.yaml', 'my keys.yaml', "O'Neil''s.yaml", 'a=b', '-a'])('reads the recorded value %s back', (value) => {
+  const args = [`--scheduler-config=${value}`, '--trace']
+  expect(argumentsOf(typedStart(args))).toEqual(args)
+})
+
 describe('a start that lacks a recorded flag', () => {
   it.each([
-    '--encryption-provider-config keys.yaml',
-    '--etcd-endpoints http://etcd:2379',
-    '--nodes 3',
-    '--ip-family dual',
-  ])('on which the data depends, %s, says so each time, and keeps it', (flag) => {
+    ['--encryption-provider-config keys.yaml', { encryptionProviderConfig: resolve('keys.yaml') }],
+    ['--etcd-endpoints http://etcd:2379', { etcdEndpoints: ['http://etcd:2379'] }],
+    ['--nodes 3', { nodes: 3 }],
+    ['--ip-family dual', { ipFamily: 'dual' }],
+  ])('on which the data depends, %s, uses it until it is dropped as the note says', (flag, options) => {
     recordTypedStart(directory, typed(`--trace ${flag}`))
-    for (const flags of ['--mine 3', '--detach']) {
-      const { start, warning } = withDataFlags(directory, typed(flags))
+    let advice = ''
+    for (const others of ['--mine 3', '--detach']) {
+      const { flags, start, notes } = withDataFlags(directory, typed(others))
       recordTypedStart(directory, start)
-      expect(warning).toContain(`This start lacks ${flag},`)
-      expect(warning).toContain(`npm start -- ${flags} ${flag}\n`)
-      expect(startCommand(directory)).toBe(`npm start -- ${flags} ${flag}`)
+      expect(flags).toMatchObject({ ...options, trace: undefined })
+      expect(notes.join()).toContain(`This start keeps ${flag},`)
+      expect(startCommand(directory)).toBe(`npm start -- ${others} ${flag}`)
+      advice = notes.join().split('npm start -- ')[1]!
     }
+    for (const others of [advice, '']) {
+      const { flags, start, notes } = withDataFlags(directory, typed(others))
+      recordTypedStart(directory, start)
+      expect(flags).not.toMatchObject(options)
+      expect(notes).toEqual([])
+    }
+  })
+
+  it('is refused if it conflicts with that flag', () => {
+    recordTypedStart(directory, typed('--ip-family dual'))
+    expect(() => withDataFlags(directory, typed('--proxy-mode ipvs'))).toThrow('--proxy-mode ipvs --ip-family ipv4')
+  })
+
+  it('keeps a small cluster small', () => {
+    const small = clusterDirectory('lessons', base)
+    claimDirectory(small, true)
+    expect(withDataFlags(small, typed('--name lessons')).flags).toMatchObject({ name: 'lessons', small: ALL_SMALL })
   })
 
   it.each([
     ['--nodes 1 --trace', ''],
-    ['--nodes 3', '--nodes 2'],
     ['--encryption-provider-config old.yaml', '--encryption-provider-config=new.yaml'],
-    ['--ip-family dual', '--proxy-mode ipvs'],
   ])('is silent if "%s" is followed by "%s"', (before, now) => {
     recordTypedStart(directory, typed(before))
-    expect(withDataFlags(directory, typed(now))).toEqual({ start: typed(now) })
+    expect(withDataFlags(directory, typed(now))).toMatchObject({ start: typed(now), notes: [] })
   })
 })

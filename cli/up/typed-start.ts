@@ -1,7 +1,7 @@
 /** The flags of this start as they were typed, for the command that repeats it. */
 import { isUnderSudo } from '#cluster/processes/rights.ts'
-import type { TypedStart } from '#cluster/processes/start-command.ts'
-import { shellWord } from '../shell/user-shell.mjs'
+import { nameOfFlag, type TypedStart } from '#cluster/processes/start-command.ts'
+import { fromShellWord, shellWord } from '../shell/user-shell.mjs'
 
 export function typedStart(args: readonly string[]): TypedStart {
   const flags: string[] = []
@@ -11,4 +11,12 @@ export function typedStart(args: readonly string[]): TypedStart {
     else flags.push(value === undefined ? flag : `${flag} ${shellWord(value)}`)
   }
   return { flags, hasSudo: isUnderSudo() }
+}
+
+/** The reverse of `typedStart`. */
+export function argumentsOf({ flags }: TypedStart): string[] {
+  return flags.map((flag) => {
+    const name = nameOfFlag(flag)
+    return flag === name ? name : `${name}=${fromShellWord(flag.slice(name.length + 1))}`
+  })
 }

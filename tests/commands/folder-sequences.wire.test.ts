@@ -224,7 +224,7 @@ async function stop(folder: Folder, deleteData: boolean): Promise<void> {
   vi.spyOn(process, 'cwd').mockReturnValue(pathOf(folder.place))
   const deleted = deleteData && folder.place === folder.startedAt ? folder.volume : undefined
   const remaining = dataVolumes().filter((name) => name !== deleted)
-  await down({ name: 'default', deleteData })
+  await down({ name: 'default', isNamed: true, deleteData })
   expect(dataVolumes(), 'Only the owner deletes its data, at the recorded path').toEqual(remaining)
   if (deleteData) folder.volume = undefined
 }

@@ -48,6 +48,8 @@ export interface BootOptions {
   readonly schedulerConfig?: string | undefined
   /** The path of an EncryptionConfiguration. */
   readonly encryptionProviderConfig?: string | undefined
+  /** The user has dropped the EncryptionConfiguration on purpose, so no object may be encrypted any more. */
+  readonly endsEncryption?: boolean | undefined
   /** The path of an audit policy. */
   readonly auditPolicyFile?: string | undefined
   /** All components in this process, which must have been started with the same `mine`. */

@@ -1,7 +1,8 @@
 /** The addresses and ports of a cluster are those of its last start, as far as they are free. Its data names the etcd members. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { createDirectories, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
+import { counted } from '#kit/counted.ts'
+import { createDirectories, deleteCommand, readJsonFile } from '../data/cluster-directory.ts'
 import { foundersOf, membersInFolder } from '../data/stored-members.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { membersInVolume } from '../host/volume-data.ts'
@@ -23,6 +24,8 @@ export async function chooseLayout(
     : membersInFolder(directory.data)
   const etcdFounders = stored && !options.etcdEndpoints ? foundersOf(stored) : undefined
   const etcdMembers = options.etcdEndpoints ? 0 : (etcdFounders?.length ?? options.etcdMembers ?? 3)
+  if (etcdMembers > 0 && options.etcdMembers !== undefined && options.etcdMembers !== etcdMembers)
+    throw otherNumberOfMembers(etcdMembers, options.name)
   const layout = await decideLayout(directory, {
     etcdMembers,
     nodes: options.nodes,
@@ -32,8 +35,6 @@ export async function chooseLayout(
   const { apiServerPort } = layout
   if (options.apiServerPort === undefined && portBefore !== undefined && portBefore !== apiServerPort)
     warn(movedWarning(portBefore, apiServerPort))
-  if (etcdMembers > 0 && options.etcdMembers !== undefined && options.etcdMembers !== etcdMembers)
-    warn(membersWarning(etcdMembers, options.name))
   return { ...layout, etcdFounders }
 }
 
@@ -50,9 +51,9 @@ function movedWarning(before: number, now: number): string {
   )
 }
 
-function membersWarning(members: number, name: string): string {
-  return (
-    `The number of etcd members is still ${members}, because they hold the data of this cluster. For another number, ` +
-    `delete the data first: npm run cluster -- down --delete-data${nameFlag(name)}`
+function otherNumberOfMembers(members: number, name: string): Error {
+  return new Error(
+    `Its data is on ${counted(members, 'member')} of etcd, so leave out --etcd-members. For another number, choose ` +
+      `another --name, or delete the data first: ${deleteCommand(name)}`,
   )
 }

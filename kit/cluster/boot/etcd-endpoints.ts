@@ -8,7 +8,7 @@ export async function checkEtcdEndpoints(endpoints: readonly string[]): Promise<
   const answers = await Promise.all(endpoints.map((endpoint) => isListening(new URL(endpoint), TIMEOUT_MS)))
   if (answers.includes(true)) return checkOneCluster(endpoints.filter((_, at) => answers[at]))
   throw new Error(
-    `No etcd answers at ${endpoints.join(' or ')}. Start it there ("npm run etcd" starts one), or omit --etcd-endpoints.`,
+    `No etcd answers at ${endpoints.join(' or ')}. Start it there ("npm run etcd" starts one), or give the cluster its own etcd: npm start -- --etcd-endpoints none`,
   )
 }
 

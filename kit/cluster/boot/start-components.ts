@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import { describeError } from '#kit/contracts/log.ts'
+import { ownPlace } from '#kit/system/process-identity.ts'
 import { startRenewal } from '../certificates/renewal.ts'
 import { codeOfProgram, programFile } from '../components/bundle-programs.ts'
 import { type Component, isOfNode, nodeOptionsOf, planComponents } from '../components/components.ts'
@@ -104,6 +105,7 @@ async function startInThisProcess(
   const startedAt = new Date().toISOString()
   const state: ClusterState = {
     supervisorPid: process.pid,
+    pidNamespace: ownPlace().pidNamespace,
     controlSocket: controlSocket?.path,
     folder: directory.root,
     startedAt,

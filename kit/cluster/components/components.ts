@@ -61,6 +61,7 @@ export interface ComponentOptions {
   /** The path of a KubeSchedulerConfiguration. */
   readonly schedulerConfig?: string | undefined
   readonly encryptionProviderConfig?: string | undefined
+  readonly endsEncryption?: boolean | undefined
   readonly auditPolicyFile?: string | undefined
   readonly evictionHard?: string | undefined
   readonly small?: SmallLabs | undefined
@@ -227,6 +228,9 @@ function apiServer(options: ComponentOptions): Component {
     args: [
       ...(etcdEndpoints ? ['--etcd-servers', etcdEndpoints.join(',')] : ownEtcd),
       ...(encryptionProviderConfig ? ['--encryption-provider-config', encryptionProviderConfig] : []),
+      '--readable-prefix',
+      // A cluster can have encrypted data without a record of that, as after it has adopted a volume.
+      encryptionProviderConfig || options.endsEncryption ? '/registry/' : '/registry/secrets/',
       ...(options.auditPolicyFile ? ['--audit-policy-file', options.auditPolicyFile, ...auditLog] : []),
       '--bind-address',
       [...new Set(['127.0.0.1', gateway])].join(','),

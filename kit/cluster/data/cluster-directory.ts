@@ -61,9 +61,17 @@ export function clusterDirectories(base = process.cwd()): ClusterDirectory[] {
   return names.filter((name) => VALID_NAME.test(name)).map((name) => clusterDirectory(name, base))
 }
 
-/** For hints at commands: " --name demo", or nothing for the default cluster. */
+/**
+ * For hints at commands: " --name demo", or nothing for the default cluster. If there is a cluster "small", a command
+ * without `--name` may mean that one, so even "default" is named then.
+ */
 export function nameFlag(name: string): string {
-  return name === 'default' ? '' : ` --name ${name}`
+  return name === 'default' && !existsSync(clusterDirectory('small').root) ? '' : ` --name ${name}`
+}
+
+/** The command that deletes this cluster's data, whichever other clusters the folder has. */
+export function deleteCommand(name: string): string {
+  return `npm run cluster -- down --delete-data --name ${name}`
 }
 
 /** Only their owner may enter: below are keys, and the Secrets of pods. Folders of earlier versions were open. */

@@ -19,6 +19,8 @@ export interface ComponentState {
 
 export interface ClusterState {
   readonly supervisorPid: number
+  /** On Linux, the process ids of this state mean nothing in another namespace, such as that of a container. */
+  readonly pidNamespace?: string | undefined
   /** Where the supervisor listens: see control-socket.ts. */
   readonly controlSocket?: string | undefined
   /** The cluster's folder. A copy of the folder has a copy of this state. Absent in what earlier versions wrote. */

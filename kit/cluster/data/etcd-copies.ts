@@ -4,9 +4,10 @@
  *
  * Guarantee: a copy gets its name only when it is complete, and a restore deletes nothing.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { isWriterMark } from '#etcd/given/wal/fence.ts'
+import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { renameSync } from '#kit/system/files.mjs'
 
 export interface RestoreResult {
@@ -28,8 +29,8 @@ export function copyEtcdData(data: string, nowMs = Date.now()): string | undefin
   if (membersIn(data).length === 0) return undefined
   const older = automaticCopies(data)
   const name = freeName(data, nowMs, '')
-  renameSync(copyToDraft(data, data), folderOf(data, name))
-  for (const copy of [...older, name].slice(1, -NEWEST_KEPT)) rmSync(folderOf(data, copy), { recursive: true })
+  renameSync(copyToDraft(data, data), folderOfCopy(data, name))
+  for (const copy of outdatedCopies([...older, name])) rmSync(folderOfCopy(data, copy), { recursive: true })
   return name
 }
 
@@ -38,12 +39,22 @@ export function restoreEtcdData(data: string, wanted?: string, nowMs = Date.now(
   const restored = wanted ?? automaticCopies(data).at(-1)
   if (!restored || !listCopies(data).includes(restored)) return { copies: listCopies(data) }
   // This comes first, because it is the step that a full disk stops.
-  const draft = copyToDraft(data, folderOf(data, restored))
+  const draft = copyToDraft(data, folderOfCopy(data, restored))
   const setAside = membersIn(data).length > 0 ? freeName(data, nowMs, SET_ASIDE) : undefined
-  if (setAside) moveMembers(data, folderOf(data, setAside))
+  if (setAside) moveMembers(data, folderOfCopy(data, setAside))
   moveMembers(draft, data)
   rmSync(draft, { recursive: true })
   return { restored, setAside, copies: listCopies(data) }
+}
+
+/** @param copies the oldest first */
+export function outdatedCopies(copies: readonly string[]): string[] {
+  return copies.slice(1, -NEWEST_KEPT)
+}
+
+/** "2030-01-31-235900" */
+export function nameOfTime(timeMs: number): string {
+  return new Date(timeMs).toISOString().slice(0, 19).replace('T', '-').replaceAll(':', '')
 }
 
 /** Whether this is data that a restore has replaced, and no copy from the time before the learner's code ran. */
@@ -57,12 +68,12 @@ export function dateOfCopy(name: string): string {
   return date.toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'medium' })
 }
 
-function folderOf(data: string, name = ''): string {
+export function folderOfCopy(data: string, name = ''): string {
   return join(data, 'etcd-copies', name)
 }
 
 function listCopies(data: string): string[] {
-  return namesIn(folderOf(data), COPY_NAME)
+  return namesIn(folderOfCopy(data), COPY_NAME)
 }
 
 function automaticCopies(data: string): string[] {
@@ -78,16 +89,16 @@ function namesIn(folder: string, pattern: RegExp): string[] {
 }
 
 function freeName(data: string, timeMs: number, ending: string): string {
-  const name = new Date(timeMs).toISOString().slice(0, 19).replace('T', '-').replaceAll(':', '') + ending
-  return existsSync(folderOf(data, name)) ? freeName(data, timeMs + 1000, ending) : name
+  const name = nameOfTime(timeMs) + ending
+  return existsSync(folderOfCopy(data, name)) ? freeName(data, timeMs + 1000, ending) : name
 }
 
 function copyToDraft(data: string, from: string): string {
-  const draft = folderOf(data, 'draft')
+  const draft = folderOfCopy(data, 'draft')
   rmSync(draft, { recursive: true, force: true })
   mkdirSync(draft, { recursive: true, mode: 0o700 })
   for (const member of membersIn(from)) removeWriterMarks(join(from, member))
-  for (const member of membersIn(from)) cpSync(join(from, member), join(draft, member), { recursive: true })
+  for (const member of membersIn(from)) copyWithoutJunk(join(from, member), join(draft, member))
   return draft
 }
 

@@ -1,13 +1,14 @@
 /**
- * A mistake in lab 1 or 2 can damage a cluster's data, and often without any error. This record says that such code
+ * A mistake in lab 1, 2 or 4 can damage a cluster's data, and often without any error. This record says that such code
  * has run on the data, and which copy (`etcd-copies.ts`) is from the time before.
  */
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile, writeJsonFile } from './cluster-directory.ts'
+import { type ClusterDirectory, deleteCommand, nameFlag, readJsonFile, writeJsonFile } from './cluster-directory.ts'
 import { dateOfCopy } from './etcd-copies.ts'
 
 export const LABS_THAT_STORE: readonly number[] = [1, 2]
+/** A wrong controller stores objects properly, but may delete or overwrite them. */
+export const LABS_THAT_DELETE: readonly number[] = [4]
 
 export interface WayBack {
   /** The learner's labs that have run on the data. */
@@ -41,15 +42,13 @@ export function describeWayBack({ labs, copy }: WayBack, cluster: string, condit
       ]
     : [
         `The cluster began with your code, so there is no copy. ${condition}, delete the data:`,
-        command('down --delete-data'),
+        `    ${deleteCommand(cluster)}`,
       ]
   return [risk, ...way].join('\n')
 }
 
-/** If there is a cluster "small", a command without `--name` may mean that one. So even "default" is named then. */
 export function commandFor(cluster: string, words: string): string {
-  const flag = existsSync(clusterDirectory('small').root) ? ` --name ${cluster}` : nameFlag(cluster)
-  return `npm run cluster -- ${words}${flag}`
+  return `npm run cluster -- ${words}${nameFlag(cluster)}`
 }
 
 function recordFile({ root }: ClusterDirectory): string {

@@ -22,6 +22,7 @@ import {
   type ClusterDirectory,
   checkAccess,
   createDirectories,
+  deleteCommand,
   nameFlag,
   readJsonFile,
   setAside,
@@ -81,7 +82,7 @@ export function mayUseVolume(root: string, name: string): boolean {
 /** Before a start. Throws if the cluster would start empty without being a copy, or with data that may be another's. */
 export async function claimVolume(docker: Dockerode, directory: ClusterDirectory, warn: (text: string) => void) {
   const flag = nameFlag(directory.name)
-  const beginAgain = `To begin again with an empty cluster: npm run cluster -- down --delete-data${flag}`
+  const beginAgain = `To begin again with an empty cluster: ${deleteCommand(directory.name)}`
   if (isDamaged(directory)) {
     throw new Error(
       `${recordFile(directory)} is damaged. Find the cluster's volume with "docker volume ls", and type: ` +

@@ -14,6 +14,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type Dockerode from 'dockerode'
+import { nameFlag } from '../data/cluster-directory.ts'
 import { overlaps, rangesOfThisMachine, type UsedRange } from './host-routes.ts'
 
 /** Carried by every container and network of a cluster; its value is the name that the Docker engine knows the cluster by. */
@@ -174,7 +175,9 @@ async function ensureNetwork(
     if (folder !== undefined && owner !== undefined && owner !== folder) throw new NetworkTaken(`${name} is ${owner}'s`)
     const isRight = existing.IPAM?.Config?.some(({ Subnet }) => Subnet === subnetV6) ?? false
     if (subnetV6 === undefined || isRight) return
-    throw new Error(`The network ${name} is left from a start without IPv6. Remove it: npm run cluster -- down`)
+    throw new Error(
+      `The network ${name} is left from a start without IPv6. Remove it: npm run cluster -- down${nameFlag(clusterName)}`,
+    )
   }
   const [a, b] = gateway.split('.')
   await docker.createNetwork({

@@ -8,6 +8,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describeError } from '#kit/contracts/log.ts'
+import { commandLine } from '#kit/system/processes.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { isSameCode } from '#loading/own-texts.ts'
 import { bundlePrograms, codeOfProgram } from '../components/bundle-programs.ts'
@@ -18,6 +19,7 @@ import { execInContainer } from '../network/container-exec.ts'
 import { type ComponentAction, sendComponentRequest } from '../processes/control-socket.ts'
 import { demandRightsFor } from '../processes/rights.ts'
 import {
+  isComponent,
   noSuchComponent,
   readState,
   runningState,
@@ -39,13 +41,18 @@ export async function killComponent(directory: ClusterDirectory, component: stri
   if (!isSameCode(found.code, newest) && (await sendComponentRequest(state.controlSocket, 'reload', component))) {
     return `Killed ${component}. It restarts now${withWhichCode(state, found)}.`
   }
-  if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
+  const isDown = new Error(`${component} is not running at the moment. It restarts soon.`)
+  if (found.pid === undefined) throw isDown
   if (state.container) {
     const docker = createDockerClient()
     const problem = await otherEngine(docker, directory)
     if (problem) throw new Error(problem)
     await execInContainer(docker, state.container, ['sh', '-c', `kill -9 ${found.pid}`])
-  } else process.kill(found.pid, 'SIGKILL')
+  } else {
+    // The component may have ended since the state was read. Where the system tells command lines, that shows.
+    if (commandLine(found.pid) !== '' && !isComponent(found.pid, directory, state)) throw isDown
+    process.kill(found.pid, 'SIGKILL')
+  }
   return `Killed ${component} (process ${found.pid}). It restarts now${withWhichCode(state, found)}.`
 }
 
@@ -136,7 +143,7 @@ export async function waitForSupervisor(
     await sleep(POLL_MS)
   }
   throw new Error(
-    `The process that manages the cluster did not ${request}. It may be suspended, or belong to an earlier ` +
-      `version of the kit. Stop the cluster with "npm run cluster -- down${nameFlag(directory.name)}", and start it again.`,
+    `The process that manages the cluster did not ${request}. It may be suspended. ` +
+      `Stop the cluster with "npm run cluster -- down${nameFlag(directory.name)}", and start it again.`,
   )
 }

@@ -1,6 +1,7 @@
 /** Ends the process that supervises a cluster, or a start that is still waiting, and takes the cluster's lock. */
 import { existsSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isDiskFull } from '#etcd/given/wal/disk.ts'
 import { isAlive } from '#kit/system/processes.ts'
 import { type ClusterDirectory, checkAccess, nameFlag } from '../data/cluster-directory.ts'
 import { describeHolder, holderOf, lockCluster } from '../processes/cluster-lock.ts'
@@ -8,7 +9,8 @@ import { askToStop } from '../processes/control-socket.ts'
 import { demandRightsFor } from '../processes/rights.ts'
 import { readState } from '../processes/running-state.ts'
 
-const SUPERVISOR_GRACE_MS = 30_000
+const USUAL_STOP_MS = 10_000
+const SUPERVISOR_GRACE_MS = 20_000
 const KILLED_GRACE_MS = 10_000
 /** To delete the data of a large cluster takes minutes. */
 const OTHER_COMMAND_MS = 300_000
@@ -51,12 +53,16 @@ async function endSupervisor(directory: ClusterDirectory, pid: number): Promise<
   // A start that has not got as far as its components has not written where its socket is.
   const socket = state?.supervisorPid === pid ? state.controlSocket : undefined
   if (!(await askToStop(socket))) signal(pid, 'SIGTERM')
+  // A supervisor that is paused, as after Ctrl-Z, could not stop its components.
+  if (process.platform !== 'win32') signal(pid, 'SIGCONT')
+  if (await untilGone([pid], USUAL_STOP_MS)) return
+  console.error(`Process ${pid} is still stopping the cluster. In ${SUPERVISOR_GRACE_MS / 1000} seconds, it is killed.`)
   if (!(await untilGone([pid], SUPERVISOR_GRACE_MS))) await killProcesses(directory, [pid])
 }
 
 /** On a full disk, no lock can be written, but a cluster must still be stopped, and its data deleted. */
-function unlessDiskIsFull(error: NodeJS.ErrnoException): { release(): void } {
-  if (error.code !== 'ENOSPC' && error.code !== 'EDQUOT') throw error
+function unlessDiskIsFull(error: unknown): { release(): void } {
+  if (!isDiskFull(error)) throw error
   return { release() {} }
 }
 

@@ -3,7 +3,7 @@
  * stays, so that the next start resumes.
  *
  * Ids are reused after a crash or a reboot. So a process of `state.json` is only ended when it is certainly ours: it
- * holds the cluster's lock, listens on the control socket, or has this cluster's directory in its command line.
+ * holds the cluster's lock, listens on the control socket, or runs a program of this cluster's folder.
  */
 import { existsSync, rmSync } from 'node:fs'
 import type Dockerode from 'dockerode'

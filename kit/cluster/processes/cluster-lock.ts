@@ -8,8 +8,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { describeProcess, type Lock, lockHolders, tryToLock, watchLock } from '#kit/system/folder-lock.ts'
+import { describeProcess, type Lock, lockFolder, lockHolders, watchLock } from '#kit/system/folder-lock.ts'
 import { LOCK_FILE, type LockHolder, lockFileOf } from '#kit/system/lock-file.ts'
 import { type ClusterDirectory, checkAccess, nameFlag } from '../data/cluster-directory.ts'
 import { isSameFolder } from '../data/other-folders.ts'
@@ -39,9 +38,6 @@ interface Note {
   readonly role?: Role
   readonly folder?: string
 }
-
-const ATTEMPTS = 4
-const LONGEST_PAUSE_MS = 100
 
 /** The other process that has this cluster, if there is one. Throws if the folder belongs to another user. */
 export async function holderOf(directory: ClusterDirectory): Promise<Holder | undefined> {
@@ -83,21 +79,14 @@ export async function lockCluster(
   const isVoid = (lock: LockHolder) => isPredecessor(lock) || isCopied(lock, root)
   const loss = new AbortController()
   const onLost = () => giveWay(directory, loss)
-  for (let attempt = 1; ; attempt++) {
-    mkdirSync(dirname(root), { recursive: true })
-    mkdirSync(root, { recursive: true, mode: 0o700 })
-    const lock = await tryToLock(root, { note, isVoid, onLost })
-    if ('release' in lock) {
-      const release = releaseOnExit(root, lock.release)
-      const holder = await supervisorInState(directory)
-      if (!holder || holder.pid === predecessorPid) return { ...lock, release, lost: loss.signal }
-      release()
-      return { holder }
-    }
-    if (attempt === ATTEMPTS || lock.holder.elsewhere !== undefined) return { holder: asHolder(lock.holder) }
-    // Two processes that try at the same moment may both fail.
-    await sleep(Math.random() * LONGEST_PAUSE_MS)
-  }
+  mkdirSync(dirname(root), { recursive: true })
+  const lock = await lockFolder(root, { note, isVoid, onLost })
+  if ('holder' in lock) return { holder: asHolder(lock.holder) }
+  const release = releaseOnExit(root, lock.release)
+  const holder = await supervisorInState(directory)
+  if (!holder || holder.pid === predecessorPid) return { ...lock, release, lost: loss.signal }
+  release()
+  return { holder }
 }
 
 /** Why a command cannot have the cluster now, and what to do. */
@@ -120,7 +109,7 @@ export function contentsOf({ root }: ClusterDirectory): string[] {
   return names.filter((name) => !LOCK_FILE.test(name)).map((name) => join(root, name))
 }
 
-/** A supervisor of version 1.3 or earlier holds no lock, and is known only by its state file. */
+/** A supervisor whose lock has been removed is known only by its state file, until it has stopped. */
 async function supervisorInState(directory: ClusterDirectory): Promise<Holder | undefined> {
   const pid = (await runningState(directory))?.supervisorPid
   return pid === undefined || pid === process.pid ? undefined : { pid, role: 'supervisor' }

@@ -8,31 +8,21 @@ import { mkdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
+import { describeProcess, type Lock, lockFolder } from '#kit/system/folder-lock.ts'
+import { parseMine } from '#loading/component-sources.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 import type { Component } from '../components/components.ts'
-import { readJsonFile, writeJsonFile } from '../data/cluster-directory.ts'
+import { copyEtcdData, folderOfCopy } from '../data/etcd-copies.ts'
 import { obstacleTo } from '../network/ports.ts'
+import { completeChoices, type EtcdChoices, type EtcdRecord, writeEtcdRecord } from './etcd-alone-record.ts'
 import { startSupervisor } from './supervisor.ts'
 
-export interface EtcdAloneOptions {
+export interface EtcdAloneOptions extends EtcdChoices {
   readonly dataDirectory: string
-  /** How many; left out: as many as there were, or three. */
-  readonly members?: number | undefined
-  /** Of the first member; left out: as before, or 2379. */
-  readonly clientPort?: number | undefined
-  /** Paths of PEM files: with them, clients are served over TLS. */
-  readonly clientTls?: CertificateFiles | undefined
-  readonly peerTls?: Required<CertificateFiles> | undefined
   /** The learner's labs, as `--mine` has them. */
   readonly mine?: string | undefined
   /** A member has ended by itself, and is started again. */
   readonly onDeath: (member: AloneMember, how: string) => void
-}
-
-export interface CertificateFiles {
-  readonly certFile: string
-  readonly keyFile: string
-  readonly trustedCaFile?: string
 }
 
 export interface AloneMember {
@@ -45,33 +35,47 @@ export interface AloneMember {
 
 export type EtcdAlone = Awaited<ReturnType<typeof startEtcdAlone>>
 
-/** The ports and the number of members of a data directory. They cannot change later. */
-interface InitialOptions {
-  readonly members: number
-  readonly clientPort: number
+/** Throws, for people to read, if the ports are taken, or the directory is in use or holds another cluster. */
+export async function startEtcdAlone(options: EtcdAloneOptions) {
+  const record = completeChoices(options.dataDirectory, options)
+  const lock = await lockFolder(options.dataDirectory)
+  if ('holder' in lock) {
+    throw new Error(
+      `${options.dataDirectory} is in use by ${describeProcess(lock.holder)}. Stop that etcd, or choose another --data-dir.`,
+    )
+  }
+  try {
+    return await startMembers(options, record, lock)
+  } catch (error) {
+    lock.release()
+    throw error
+  }
 }
 
-const DEFAULTS: InitialOptions = { members: 3, clientPort: 2379 }
-
-/** Throws, for people to read, when the ports are taken or the directory holds another cluster. */
-export async function startEtcdAlone(options: EtcdAloneOptions) {
-  const founded = initialOptions(options)
-  const members = membersOf(founded, options)
+async function startMembers(options: EtcdAloneOptions, record: EtcdRecord, lock: Lock) {
+  const { dataDirectory } = options
+  const members = membersOf(record, dataDirectory)
   for (const { clientUrl, peerUrl } of members) await checkPorts([clientUrl, peerUrl])
-  const at = (...path: string[]) => join(options.dataDirectory, ...path)
+  // This reads the certificates, so a wrong path is refused before it is recorded.
+  const client = await clientOf(members, record)
+  const at = (...path: string[]) => join(dataDirectory, ...path)
   mkdirSync(at('logs'), { recursive: true, mode: 0o700 })
-  writeJsonFile(at('founded.json'), founded)
+  const ranOwnCode = parseMine(options.mine).includes(1)
+  const copy = ranOwnCode && !record.ranOwnCode ? copyEtcdData(dataDirectory) : undefined
+  writeEtcdRecord(dataDirectory, { ...record, ranOwnCode })
   await ensurePrograms({ programs: ['etcd'], directory: at('programs'), mine: options.mine })
   const supervisor = startSupervisor({
     directory: { stateFile: at('state.json'), logFile: (name) => at('logs', `${name}.log`) },
-    components: members.map((member) => componentOf(member, members, options)),
+    components: members.map((member) => componentOf(member, members, record)),
     commandFor: () => [process.execPath, at('programs', 'etcd.mjs')],
     about: { runtime: 'fake', ...(options.mine !== undefined && { mine: options.mine }) },
     onExit: (name, how) => options.onDeath(members.find((member) => member.name === name)!, how),
   })
-  const client = await clientOf(members, options)
   return {
     members,
+    record,
+    /** The folder with the data as it was before the learner's code ran, if this start has made one. */
+    copy: copy && folderOfCopy(dataDirectory, copy),
     /** False when `limitMs` is over before every member knows a leader. */
     async waitUntilReady(limitMs: number, signal: AbortSignal): Promise<boolean> {
       const deadline = Date.now() + limitMs
@@ -86,27 +90,12 @@ export async function startEtcdAlone(options: EtcdAloneOptions) {
     async stop() {
       client.close()
       await supervisor.stop()
+      lock.release()
     },
   }
 }
 
-function initialOptions({ dataDirectory, members, clientPort }: EtcdAloneOptions): InitialOptions {
-  const before = readJsonFile<InitialOptions>(join(dataDirectory, 'founded.json'))
-  const now = {
-    members: members ?? before?.members ?? DEFAULTS.members,
-    clientPort: clientPort ?? before?.clientPort ?? DEFAULTS.clientPort,
-  }
-  if (!before || (now.members === before.members && now.clientPort === before.clientPort)) return now
-  throw new Error(
-    `${dataDirectory} holds a cluster with --members ${before.members} and --client-port ${before.clientPort}. ` +
-      `Start it with these, choose another --data-dir, or remove this one.`,
-  )
-}
-
-function membersOf(
-  { members, clientPort }: InitialOptions,
-  { dataDirectory, clientTls, peerTls }: EtcdAloneOptions,
-): AloneMember[] {
+function membersOf({ members, clientPort, clientTls, peerTls }: EtcdRecord, dataDirectory: string): AloneMember[] {
   return Array.from({ length: members }, (_, place) => {
     const name = `etcd-${place + 1}`
     const port = clientPort + 10 * place
@@ -120,8 +109,9 @@ function membersOf(
   })
 }
 
-function componentOf(member: AloneMember, members: readonly AloneMember[], options: EtcdAloneOptions): Component {
-  const { clientTls, peerTls } = options
+function componentOf(member: AloneMember, members: readonly AloneMember[], record: EtcdRecord): Component {
+  const { clientTls, peerTls } = record
+  const peerUrls = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',')
   return {
     name: member.name,
     program: 'etcd',
@@ -135,7 +125,10 @@ function componentOf(member: AloneMember, members: readonly AloneMember[], optio
       '--listen-peer-urls',
       member.peerUrl,
       '--initial-cluster',
-      members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(','),
+      peerUrls,
+      // The URLs change when TLS between the members is turned on or off.
+      '--current-cluster',
+      peerUrls,
       ...(clientTls ? ['--cert-file', clientTls.certFile, '--key-file', clientTls.keyFile] : []),
       ...(clientTls?.trustedCaFile ? ['--trusted-ca-file', clientTls.trustedCaFile, '--client-cert-auth'] : []),
       ...(peerTls ? ['--peer-cert-file', peerTls.certFile, '--peer-key-file', peerTls.keyFile] : []),
@@ -155,8 +148,8 @@ async function checkPorts(urls: readonly string[]): Promise<void> {
   }
 }
 
-/** Shows the members' own certificate, which clients' authority may not have signed: it is only asked how they are. */
-async function clientOf(members: readonly AloneMember[], { clientTls }: EtcdAloneOptions): Promise<EtcdClient> {
+/** This client only asks for the members' status. It shows them their own certificate. */
+async function clientOf(members: readonly AloneMember[], { clientTls }: EtcdRecord): Promise<EtcdClient> {
   const endpoints = members.map(({ clientUrl }) => clientUrl)
   if (!clientTls) return createEtcdClient({ endpoints, timeoutMs: 1000 })
   const { certFile, keyFile, trustedCaFile = certFile } = clientTls

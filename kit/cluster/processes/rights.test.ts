@@ -17,7 +17,7 @@ async function userWithCluster(owner: 'user' | 'root') {
   const base = mkdtempSync(join(tmpdir(), 'rights-'))
   const directory = clusterDirectory('demo', base)
   createDirectories(directory)
-  const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', directory.root])
+  const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', join(directory.programs, 'etcd.mjs')])
   const pid = child.pid!
   onTestFinished(() => {
     vi.restoreAllMocks()

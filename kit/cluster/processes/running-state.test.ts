@@ -1,5 +1,4 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
 import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +9,7 @@ import { clusterDirectory, createDirectories, writeJsonFile } from '../data/clus
 import { lastStartOf, recordStart } from '../data/last-start.ts'
 import { tearDown } from '../operations/teardown.ts'
 import { openControlSocket } from './control-socket.ts'
-import { orphanedComponents, runningState } from './running-state.ts'
+import { orphanedComponents, readState, runningState } from './running-state.ts'
 import { startCommand } from './start-command.ts'
 
 it.runIf(process.platform === 'linux')('finds processes of the cluster on a machine without ps', async () => {
@@ -18,8 +17,9 @@ it.runIf(process.platform === 'linux')('finds processes of the cluster on a mach
   const directory = clusterDirectory('small', base)
   createDirectories(directory)
   const wait = 'setInterval(() => {}, 1000)'
-  const ours = spawn(process.execPath, ['-e', wait, directory.root])
-  const stranger = spawn(process.execPath, ['-e', wait])
+  const ours = spawn(process.execPath, ['-e', wait, join(directory.programs, 'etcd.mjs')])
+  // An editor or a pager may have got the id of a component.
+  const stranger = spawn(process.execPath, ['-e', wait, directory.logFile('etcd')])
   onTestFinished(() => {
     ours.kill()
     stranger.kill()
@@ -84,27 +84,25 @@ it.runIf(process.getuid)('only the owner may use the socket of a supervisor, wha
   expect(process.umask(0)).toBe(0)
 })
 
-it.runIf(process.platform !== 'win32')('a supervisor of an earlier release, without a socket, is stopped', async () => {
-  const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
-  // A process has its command line only a moment after its start.
-  await expect.poll(() => runningState(directory)).toBeDefined()
-  const exit = once(supervisor, 'exit')
-  expect(await tearDown(directory)).toMatchObject({ found: 'running' })
-  expect(await exit).toEqual([null, 'SIGTERM'])
+it('the id of a supervisor in another container is never signalled, even if its socket can be reached', async () => {
+  const socket = await openControlSocket(() => {})
+  onTestFinished(() => socket!.close())
+  const { directory, supervisor: bystander } = clusterWith([], socket!.path)
+  writeJsonFile(directory.stateFile, { ...readState(directory), pidNamespace: 'pid:[1]' })
+  const kill = vi.spyOn(process, 'kill')
+  onTestFinished(() => kill.mockRestore())
+  expect(await tearDown(directory)).toMatchObject({ found: 'nothing' })
+  expect(kill.mock.calls.filter(([pid, signal]) => pid === bystander.pid && signal !== 0)).toEqual([])
 })
 
-it.runIf(process.platform !== 'win32')(
-  'the supervisor of another cluster is not taken for one that has crashed',
-  async () => {
-    const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
-    await expect.poll(() => runningState(directory)).toBeDefined()
-    const startedAt = '2020-01-01T00:00:00.000Z'
-    for (const supervisorPid of [supervisor.pid, process.pid]) {
-      writeJsonFile(directory.stateFile, { supervisorPid, startedAt, components: {} })
-      expect(await runningState(directory)).toBeUndefined()
-    }
-  },
-)
+it('the supervisor of another cluster is not taken for one that has crashed', async () => {
+  const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
+  const startedAt = '2020-01-01T00:00:00.000Z'
+  for (const supervisorPid of [supervisor.pid, process.pid]) {
+    writeJsonFile(directory.stateFile, { supervisorPid, startedAt, components: {} })
+    expect(await runningState(directory)).toBeUndefined()
+  }
+})
 
 it.runIf(process.getuid)('a cluster of another user is not taken for one that does not run', async () => {
   const base = mkdtempSync(join(tmpdir(), 'another-user-'))

@@ -1,8 +1,7 @@
 /** Which processes of a cluster run. Nothing here talks to Docker, so that commands which only look start quickly. */
-import { join } from 'node:path'
-import { repositoryRoot } from '#kit/repository-root.ts'
+import { join, sep } from 'node:path'
 import { readLock } from '#kit/system/lock-file.ts'
-import { startTimeMs } from '#kit/system/process-identity.ts'
+import { ownPlace } from '#kit/system/process-identity.ts'
 import { commandLine } from '#kit/system/processes.ts'
 import { listComponents, runtimeComponent } from '../components/component-list.ts'
 import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
@@ -28,7 +27,7 @@ export async function orphanedComponents(
   const state = readState(directory)
   if (!state || state.container || (await hasSupervisor(directory, state))) return []
   return Object.entries(state.components).flatMap(([name, { pid }]) =>
-    pid !== undefined && commandLine(pid).includes(state.folder ?? directory.root) ? [{ name, pid }] : [],
+    pid !== undefined && isComponent(pid, directory, state) ? [{ name, pid }] : [],
   )
 }
 
@@ -41,26 +40,21 @@ export function readState({ root, stateFile }: ClusterDirectory): ClusterState |
   return isWhole && isOwn ? state : undefined
 }
 
-/**
- * The folders for a supervisor's program: as TypeScript, as TypeScript of an earlier release, and compiled. Its command
- * line names one of them.
- */
-const SUPERVISOR_PROGRAMS = ['cli/', 'kit/workshop/cli/', '.lab/commands/'].map((folder) =>
-  join(repositoryRoot, folder),
-)
+/** Whether this process is a component of the cluster: it runs one of the programs in the cluster's folder. */
+export function isComponent(pid: number, { root }: ClusterDirectory, { folder = root }: ClusterState): boolean {
+  return commandLine(pid).includes(join(folder, 'programs', sep))
+}
 
-/** A program that cleans up temporary files may have removed the socket. */
+/** The lock may have been removed, and so may the socket, by a program that cleans up temporary files. */
 async function hasSupervisor({ root }: ClusterDirectory, state: ClusterState): Promise<boolean> {
-  const { supervisorPid, controlSocket, startedAt } = state
+  const { supervisorPid, pidNamespace, controlSocket, startedAt } = state
   const lock = readLock(root, supervisorPid)
   if (typeof lock !== 'string' && lock.elsewhere !== undefined) return false
-  // A process that is younger than the state has only got the supervisor's id.
-  const isYounger = (startMs: number | undefined) => startMs !== undefined && startMs > Date.parse(startedAt)
-  if (supervisorPid === process.pid) return !isYounger(performance.timeOrigin)
-  if (typeof lock !== 'string' || (await isListening(controlSocket))) return true
-  // Supervisors of version 1.3 and earlier have no lock, and the oldest ones no socket.
-  const line = commandLine(supervisorPid)
-  return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder)) && !isYounger(startTimeMs(supervisorPid))
+  // A container may share the socket with us, but the id of its supervisor is that of another process here.
+  if (pidNamespace !== undefined && pidNamespace !== ownPlace().pidNamespace) return false
+  // If this process is younger than the state, it has only got the supervisor's id.
+  if (supervisorPid === process.pid) return !(performance.timeOrigin > Date.parse(startedAt))
+  return typeof lock !== 'string' || isListening(controlSocket)
 }
 
 export function noSuchComponent(component: string, known: readonly string[]): string {

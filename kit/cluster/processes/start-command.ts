@@ -1,4 +1,4 @@
-/** The command that continues a cluster. A start with other flags can lose nodes, or the key to encrypted Secrets. */
+/** The command that continues a cluster. */
 import { join } from 'node:path'
 import { type ClusterDirectory, readJsonFile, writeJsonFile } from '../data/cluster-directory.ts'
 import type { ClusterState } from '../data/cluster-state.ts'
@@ -19,6 +19,8 @@ const EXCLUDED_BY: Readonly<Record<string, RegExp>> = {
   '--trace': /^--(small|in-process)\b/,
   '--runtime fake': /^--cloud$/,
 }
+
+const ADVICE = /(?:sudo env \S+ )?npm start -- (--runtime fake|--nodes 1|--etcd-endpoints none)(?! -|\w)/g
 
 /** With these, a start may not run the steps of the learner's labs. */
 const WITHOUT_LABS = /^--(small|without)\b/
@@ -43,6 +45,14 @@ export function watchCommand(directory: ClusterDirectory, labs: readonly number[
   const { flags, hasSudo } = recordedStart(directory)
   const start = { flags: flags.filter((flag) => !WITHOUT_LABS.test(flag)), hasSudo }
   return commandOf(withFlags(start, [`--mine ${[...labs].sort().join()}`, '--watch']))
+}
+
+/**
+ * Most advice, such as "npm start -- --runtime fake", is written where the user's other flags are not known. Without
+ * them, it would start another cluster, or other code.
+ */
+export function withFlagsInAdvice(text: string, start: TypedStart): string {
+  return text.replace(ADVICE, (_advice, flag: string) => commandOf(withFlags(start, [flag])))
 }
 
 /** "--nodes" for "--nodes 3". */
@@ -85,6 +95,6 @@ function startFromState(directory: ClusterDirectory): TypedStart {
   return { flags, hasSudo: isCriRuntime(runtime) && isUnderSudo() }
 }
 
-export function recordFile({ root }: ClusterDirectory): string {
+function recordFile({ root }: ClusterDirectory): string {
   return join(root, 'typed-start.json')
 }

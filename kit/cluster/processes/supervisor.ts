@@ -11,6 +11,7 @@ import { spawn } from 'node:child_process'
 import type { EventEmitter } from 'node:events'
 import { appendFileSync, closeSync, openSync, renameSync, statSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { ownPlace } from '#kit/system/process-identity.ts'
 import { OWN_GROUP } from '#kit/system/processes.ts'
 import { type BundledCode, isSameCode } from '#loading/own-texts.ts'
 import type { Component } from '../components/components.ts'
@@ -42,7 +43,7 @@ export interface SupervisorOptions {
   readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
   /** The learner's code in the component's program, as that is on the disk now. */
   readonly codeFor?: (component: Component) => BundledCode | undefined
-  readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
+  readonly about: Omit<ClusterState, 'supervisorPid' | 'pidNamespace' | 'startedAt' | 'components'>
   /** Default: on this machine. */
   readonly spawn?: SpawnComponent | undefined
   /**
@@ -77,6 +78,7 @@ const LOG_ROTATE_BYTES = 10 * 1024 * 1024
 export function startSupervisor(options: SupervisorOptions) {
   const { directory, commandFor, environmentFor, about, onExit, onFailure } = options
   const startedAt = new Date().toISOString()
+  const { pidNamespace } = ownPlace()
   const components: Component[] = []
   const running = new Map<string, { child?: ComponentProcess | undefined; restarts: number }>()
   const pauses = new Map<string, NodeJS.Timeout>()
@@ -107,6 +109,7 @@ export function startSupervisor(options: SupervisorOptions) {
     ])
     return {
       supervisorPid: process.pid,
+      pidNamespace,
       startedAt,
       ...about,
       ...(nodesOff.size > 0 && { nodesOff: [...nodesOff].sort() }),

@@ -19,6 +19,7 @@ export const start: StartProgram = async (argv) => {
     encryption: flags.encryptionProviderConfig
       ? loadEncryptionConfiguration(flags.encryptionProviderConfig)
       : undefined,
+    readablePrefix: flags.readablePrefix,
     bindAddresses,
     port: Number(flags.securePort),
     advertiseAddress: flags.advertiseAddress ?? bindAddresses.at(-1) ?? '127.0.0.1',
@@ -99,6 +100,8 @@ function readFlags(argv: readonly string[]) {
     'etcd-certfile <path>': 'client certificate for etcd',
     'etcd-keyfile <path>': 'the key of that certificate',
     'encryption-provider-config <path>': 'EncryptionConfiguration: which resources to encrypt in etcd, and how',
+    'readable-prefix <prefix>':
+      'refuse to start if a value below this prefix in etcd cannot be decrypted (not upstream)',
     'audit-policy-file <path>': 'audit policy: which requests to log, and how much of each',
     'audit-log-path <path>': 'file of the audit log; "-" means standard output',
     'audit-log-maxage <days>': ['maximum age of old audit log files; 0 means no limit', '0'],

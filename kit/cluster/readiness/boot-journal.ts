@@ -39,7 +39,7 @@ export class BootJournal {
   #lastReadMs = 0
   /** How far the nodes are, in one clause. */
   progress = 'nothing has answered yet'
-  /** Present if the learner's lab 1 or 2 has run on the cluster's data. */
+  /** Present if the learner's lab 1, 2 or 4 has run on the cluster's data. */
   wayBack: WayBack | undefined
 
   constructor(directory: ClusterDirectory) {
@@ -83,7 +83,7 @@ export class BootJournal {
     const { name } = this.#directory
     const { cause, remedy } = diagnose(this.#logs(), name) ?? {
       cause: `No component logged an error, but ${this.progress.replace(/\.$/, '')}.`,
-      remedy: 'The machine may be very busy: try again, or with "--nodes 1 --etcd-members 1".',
+      remedy: 'The machine may be very busy: try again, or with fewer nodes: npm start -- --nodes 1',
     }
     if (!this.wayBack) return { cause, remedy }
     return { cause, remedy: `${remedy}\n\n${describeWayBack(this.wayBack, name, 'If that is the cause')}\n` }

@@ -71,7 +71,14 @@ type KnownCause = readonly [
 
 const KNOWN_CAUSES: readonly KnownCause[] = [
   [
-    /ENOSPC|no space left|NOSPACE|database space exceeded/i,
+    /the encryption keys do not fit the data/,
+    (who) => `${who} cannot decrypt the cluster's objects, so it has changed none of them.`,
+    'Start with --encryption-provider-config and a file that has all earlier keys, and the provider "identity" for ' +
+      'objects that are not encrypted. To drop a key, first write all objects again: see "Encryption at rest" in ' +
+      'docs/compatibility.md.',
+  ],
+  [
+    /ENOSPC|no space left|system error -122|NOSPACE|database space exceeded/i,
     (who) => `${who} cannot write: the disk is full, or was full a moment ago.`,
     'Free space on the disk of this folder, or on that of the Docker engine, which has its own in products such as ' +
       'Docker Desktop ("docker system df" shows what fills it). Then start again.',
@@ -109,7 +116,7 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
   [
     /heap out of memory|ENOMEM|was killed by SIGKILL/,
     (who) => `${who} was killed while it started, most likely because memory ran out.`,
-    'Close other programs, or start a smaller cluster, as in: npm start -- --nodes 1 --etcd-members 1',
+    'Close other programs, or start a smaller cluster, as in: npm start -- --nodes 1',
   ],
 ]
 

@@ -27,7 +27,7 @@ export function hasSmallData({ root }: ClusterDirectory): boolean {
 export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): void {
   const { name, root, layoutFile } = directory
   if (!isSmall && hasSmallData(directory)) {
-    throw new Error(`The cluster "${name}" is a small one. Add --small, or choose another --name.`)
+    throw new Error(`The cluster "${name}" is a small one, so use --small without labs, or choose another --name.`)
   }
   if (!isSmall || hasSmallData(directory)) return
   if (existsSync(layoutFile)) {

@@ -137,7 +137,7 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
       writeJsonFile(directory.stateFile, before)
       process.kill(before.supervisorPid, 'SIGCONT')
     })
-    await expect(cluster.npmScript('up', '--name', directory.name)).rejects.toThrow('Add --small')
+    await expect(cluster.npmScript('up', '--name', directory.name, '--small', '3')).rejects.toThrow('is a small one')
     expect(cluster.state().components).toEqual(before.components)
   })
 

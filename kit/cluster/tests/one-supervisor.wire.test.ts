@@ -74,8 +74,6 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(await holderOf(clusterDirectory('default', copy))).toBeUndefined()
 
     const down = folder.run(['cluster', 'down'])
-    await down.says(/Stopping/)
-    process.kill(pid, 'SIGCONT')
     expect(await down.exitCode).toBe(0)
     expect(down.output()).toContain('is stopped')
     expect(isAlive(pid)).toBe(false)

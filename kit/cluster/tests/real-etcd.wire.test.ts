@@ -3,22 +3,21 @@
  *
  * @module-tag slow
  */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
+import { readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createTestCluster } from '#tests/testing/test-cluster.ts'
 
 describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
   let etcd: RealEtcd | undefined
-  const { up, down, kubectl, state, npmScript, forget } = createTestCluster(`real-etcd-${process.pid}`, () => [
-    '--runtime',
-    'fake',
-    '--nodes',
-    '1',
-    '--etcd-endpoints',
-    etcd?.endpoint ?? '',
-  ])
+  const { directory, up, down, kubectl, state, npmScript, forget } = createTestCluster(
+    `real-etcd-${process.pid}`,
+    () => ['--runtime', 'fake', '--nodes', '1', '--etcd-endpoints', etcd?.endpoint ?? ''],
+  )
   const rollout = () => kubectl('rollout', 'status', 'deployment/hello', '--timeout=200s')
   const uid = () => kubectl('get', 'deployment', 'hello', '-o', 'jsonpath={.metadata.uid}')
   const images = () => kubectl('get', 'pods', '-l', 'app=hello', '-o', 'jsonpath={.items[*].spec.containers[0].env}')
@@ -51,7 +50,11 @@ describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
     await rollout()
     expect(Object.keys(state().components).filter((component) => component.startsWith('etcd'))).toEqual([])
     await down()
-    await up()
+    // The start keeps --etcd-endpoints, and saves a snapshot before the learner's controllers run.
+    await npmScript('up', '--name', directory.name, '--detach', '--runtime', 'fake', '--nodes', '1', '--mine', '4')
+    const snapshots = join(directory.root, 'etcd-snapshots')
+    const { versions } = readSnapshotFile(readFileSync(join(snapshots, readdirSync(snapshots)[0]!)))
+    expect(versions.map(({ key }) => String(key))).toContain('/registry/deployments/default/hello')
     expect(await uid()).toBe(before)
     await kubectl('scale', 'deployment/hello', '--replicas=5')
     await rollout()

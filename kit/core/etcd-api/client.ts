@@ -35,6 +35,7 @@ import type {
   PutResponse,
   RangeRequest,
   RangeResponse,
+  SnapshotResponse,
   Sparse,
   StatusResponse,
   TxnRequest,
@@ -79,6 +80,8 @@ export interface EtcdClient {
   status(endpoint?: string): Promise<StatusResponse>
   hashKV(request?: Sparse<HashKVRequest>, endpoint?: string): Promise<HashKVResponse>
   alarm(request?: Sparse<AlarmRequest>): Promise<AlarmResponse>
+  /** All data, as the file that `etcdctl snapshot save` writes. */
+  snapshot(): Promise<Buffer>
   close(): void
 }
 
@@ -142,6 +145,16 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
     return { write: (request) => stream.write(requestSerialize(request)), cancel: () => stream.cancel() }
   }
 
+  const readSnapshot = ({ channel }: Member) =>
+    new Promise<Buffer>((resolve, reject) => {
+      const { path, requestSerialize, responseDeserialize } = serviceDefinitionOf('Maintenance').Snapshot!
+      const pieces: Buffer[] = []
+      const onMessage = (message: Buffer) =>
+        pieces.push(Buffer.from((responseDeserialize(message) as SnapshotResponse).blob))
+      const onEnd = (error?: GrpcError) => (error ? reject(error) : resolve(Buffer.concat(pieces)))
+      channel.open(path, { onMessage, onEnd }).end(requestSerialize({}))
+    })
+
   const read = { idempotent: true }
   const write = { idempotent: false }
   return {
@@ -161,6 +174,7 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
     status: (endpoint) => call('Maintenance', 'Status', {}, { ...read, endpoint }),
     hashKV: (request = {}, endpoint) => call('Maintenance', 'HashKV', request, { ...read, endpoint }),
     alarm: (request = {}) => call('Maintenance', 'Alarm', request, read),
+    snapshot: () => withFailover(readSnapshot, read),
     close: () => endpoints.close(),
   }
 }

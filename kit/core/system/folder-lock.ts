@@ -8,7 +8,7 @@
  * file, and a lock from elsewhere is removed only after it has been silent for a minute. Its holder may only have been
  * paused, so data that must survive this needs a fence, too: see `labs/01-etcd-raft/given/wal/fence.ts`.
  */
-import { readdirSync, rmSync } from 'node:fs'
+import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import {
   createLockFile,
   knownSilenceMs,
@@ -24,6 +24,8 @@ import {
 export const REFRESH_MS = 2_000
 export const WATCH_MS = 60_000
 const LOOK_EVERY_MS = 250
+const ATTEMPTS = 4
+const LONGEST_PAUSE_MS = 100
 
 type LockingProcess = Pick<LockHolder, 'pid' | 'elsewhere'>
 
@@ -68,6 +70,17 @@ export async function tryToLock(folder: string, options: LockOptions = {}): Prom
     return { holder }
   }
   return lock
+}
+
+/** As `tryToLock`, but of two processes that try at the same moment, one gets the lock. It creates the folder. */
+export async function lockFolder(folder: string, options: LockOptions = {}): Promise<Lock | { holder: LockHolder }> {
+  for (let attempt = 1; ; attempt++) {
+    // The other process may have removed the empty folder when it gave way.
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    const lock = await tryToLock(folder, options)
+    if ('release' in lock || attempt === ATTEMPTS || lock.holder.elsewhere !== undefined) return lock
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * LONGEST_PAUSE_MS))
+  }
 }
 
 /** The other processes that hold the lock, or are just trying to get it. This changes nothing in the folder. */

@@ -2,7 +2,6 @@
  * What tells one process from all others. Its id does not: ids are reused, and each machine and each container counts
  * its own.
  */
-import { execFileSync } from 'node:child_process'
 import { readFileSync, readlinkSync } from 'node:fs'
 import { hostname, uptime } from 'node:os'
 
@@ -14,8 +13,6 @@ export interface ProcessPlace {
   readonly pidNamespace?: string | undefined
 }
 
-/** Linux counts the times in /proc in hundredths of a second. */
-const MS_PER_TICK = 10
 /** The start time is field 22 of /proc/PID/stat, and the name in parentheses is field 2. */
 const START_AFTER_NAME = 19
 
@@ -55,25 +52,6 @@ export function startTicks(pid: number): number | undefined {
   const stat = fromProc(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
   const afterName = stat?.slice(stat.lastIndexOf(')') + 2).split(' ')
   return afterName && Number(afterName[START_AFTER_NAME])
-}
-
-/** When the process started, in milliseconds since the Unix epoch. Undefined if the system does not tell. */
-export function startTimeMs(pid: number): number | undefined {
-  if (process.platform === 'linux') {
-    const ticks = startTicks(pid)
-    return ticks && Date.now() - uptime() * 1000 + ticks * MS_PER_TICK
-  }
-  const [program, ...args] =
-    process.platform === 'win32'
-      ? ['powershell.exe', '-NoProfile', '-Command', `(Get-Process -Id ${pid}).StartTime.ToString('o')`]
-      : ['ps', '-o', 'lstart=', '-p', String(pid)]
-  try {
-    const env = { ...process.env, LC_ALL: 'C' }
-    const time = execFileSync(program!, args, { env, encoding: 'utf8', stdio: 'pipe', windowsHide: true })
-    return Date.parse(time.trim()) || undefined
-  } catch {
-    return undefined
-  }
 }
 
 function fromProc(read: () => string): string | undefined {

@@ -31,6 +31,7 @@ import type { RequestHeaderOptions } from './http/credentials.ts'
 import { startHttpServer } from './http/http-server.ts'
 import type { HttpServer, HttpServerOptions, KubeletClientOptions } from './http/http-server-options.ts'
 import { withKindsOf } from './kinds/registry.ts'
+import { checkReadable } from './storage/check-readable.ts'
 import { startCompactor } from './storage/compactor.ts'
 import { connectToEtcd } from './storage/connect-to-etcd.ts'
 import { storeAnswers } from './storage/store-health.ts'
@@ -54,6 +55,8 @@ export interface ApiServerOptions
   readonly extensions?: readonly Extension[] | undefined
   /** Which values are encrypted in etcd. */
   readonly encryption?: readonly EncryptionRule[] | undefined
+  /** The server does not start if it cannot decrypt a value whose key in etcd begins with this. */
+  readonly readablePrefix?: string | undefined
   /** The options for connections to kubelets. */
   readonly kubelet?: KubeletClientOptions | undefined
   /** The client certificate for extension API servers. */
@@ -82,6 +85,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<HttpSer
   const { clock = systemClock, log, tls, requestHeader } = options
   const extensions = options.extensions ?? (await allExtensions(options, clock))
   const store = await openStore(options.etcd, extensions, clock, log)
+  if (options.readablePrefix) await checkReadable(store, options.readablePrefix)
   let setReady = () => {}
   const firstRoles = new Promise<void>((resolve) => {
     setReady = resolve

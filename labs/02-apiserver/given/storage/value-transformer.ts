@@ -21,6 +21,8 @@ export interface StoredValue {
   readonly value: Buffer
 }
 
+const UNREADABLE = 'unable to transform key'
+
 /** Every encrypted value begins with it. */
 const ENCRYPTED = Buffer.from('k8s:enc:')
 
@@ -38,5 +40,9 @@ export const PLAIN_TEXT: ValueTransformer = {
 }
 
 export function unreadable(key: string, why: string): Error {
-  return internalError(`unable to transform key ${JSON.stringify(key)}: ${why}`)
+  return internalError(`${UNREADABLE} ${JSON.stringify(key)}: ${why}`)
+}
+
+export function isUnreadable(error: unknown): boolean {
+  return error instanceof Error && error.message.includes(UNREADABLE)
 }

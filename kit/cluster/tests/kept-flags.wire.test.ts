@@ -1,0 +1,66 @@
+/**
+ * What was chosen once stays chosen. Real processes; pods only pretend.
+ *
+ * @module-tag slow
+ * @module-tag own-process
+ */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, it, vi } from 'vitest'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
+import { createKitFolder } from '#tests/testing/kit-folder.ts'
+import { clusterDirectory } from '../data/cluster-directory.ts'
+
+const START = ['up', '--detach', '--runtime', 'fake', '--nodes', '1']
+const KEYS = {
+  apiVersion: 'apiserver.config.k8s.io/v1',
+  kind: 'EncryptionConfiguration',
+  resources: [
+    { resources: ['secrets'], providers: [{ aesgcm: { keys: [{ name: 'a', secret: btoa('k'.repeat(32)) }] } }] },
+  ],
+}
+
+const folder = createKitFolder()
+const directory = clusterDirectory('default', folder.path)
+vi.stubEnv('DOCKER_HOST', `unix://${join(folder.path, 'docker.sock')}`)
+afterAll(async () => {
+  await folder.run(['cluster', 'down']).exitCode
+  vi.unstubAllEnvs()
+  folder.remove()
+})
+
+async function type(exitCode: number, ...args: string[]): Promise<string> {
+  const command = folder.run(args)
+  expect(await command.exitCode, command.output()).toBe(exitCode)
+  return command.output()
+}
+
+async function storeSecretAndStop(name: string): Promise<void> {
+  const client = createApiClient(loadKubeconfig(directory.kubeconfig))
+  const secret = { metadata: { name, namespace: 'default' }, data: { password: btoa(`the password ${name}`) } }
+  await client.create(resources.secrets, secret)
+  expect((await client.list(resources.secrets)).items.map(({ metadata }) => metadata.name)).toContain('first')
+  client.close()
+  await type(0, 'cluster', 'down')
+}
+
+it('a cluster keeps its encryption, and refuses starts that conflict with its data', { timeout: 300_000 }, async () => {
+  writeFileSync(join(folder.path, 'my keys.json'), JSON.stringify(KEYS))
+  await type(0, ...START, '--etcd-members', '1', '--encryption-provider-config', 'my keys.json')
+  await storeSecretAndStop('first')
+
+  expect(await type(1, ...START, '--etcd-members', '3')).toContain('Its data is on 1 member of etcd')
+  expect(await type(1, ...START, '--encryption-provider-config', 'none')).toContain('cannot decrypt')
+
+  expect(await type(0, ...START, '--mine', '4')).toMatch(
+    /keeps --encryption-provider-config 'my keys.json'.*your lab 4 can damage.*npm run cluster -- restore/s,
+  )
+  await storeSecretAndStop('second')
+  const log = join(directory.data, 'etcd-1')
+  const stored = listFiles(log).map((path) => readFileSync(join(log, path), 'latin1'))
+  expect(stored.join()).toContain('/registry/secrets/default/second')
+  expect(stored.join().includes(btoa('the password second'))).toBe(false)
+})
