@@ -46,7 +46,7 @@ jobs:
         with:
           version: v1.32.4
       # The part windows takes Node from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - name: Allow the user namespaces of the checker's sandbox
@@ -74,5 +74,5 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/newest

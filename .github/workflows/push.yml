@@ -95,9 +95,10 @@ jobs:
           TEST_ENGINE_SOCKET: /run/docker.sock
   build:
     needs: linux
+    # Where Pages is off, a run that is started by hand only checks.
     if: >-
-      github.event_name == 'workflow_dispatch' ||
-      (github.event_name == 'push' && github.ref_name == github.event.repository.default_branch)
+      github.event.repository.has_pages && (github.event_name == 'workflow_dispatch' ||
+      (github.event_name == 'push' && github.ref_name == github.event.repository.default_branch))
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

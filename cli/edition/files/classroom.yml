@@ -1,11 +1,10 @@
 # Judges each push and says how many points the tests give. That is feedback, not a grade: whoever can push can change this file, too.
-# The names of the workflow, the job and the two notices are those of GitHub's autograding format.
-name: Autograding Tests
+name: Points
 on: [push, workflow_dispatch]
 permissions:
   contents: read
 jobs:
-  run-autograding-tests:
+  tests:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -18,6 +17,5 @@ jobs:
       - name: Points
         run: |
           npm run --silent lab -- --json > "$RUNNER_TEMP/lab.json"
-          report=$(jq -c '{totalPoints: [.labs[].points] | add, maxPoints: [.labs[].maxPoints] | add}' "$RUNNER_TEMP/lab.json")
-          echo "::notice title=Autograding complete::Points $(jq -r '"\(.totalPoints)/\(.maxPoints)"' <<< "$report")"
-          echo "::notice title=Autograding report::$report"
+          points=$(jq -r '"\([.labs[].points] | add) of \([.labs[].maxPoints] | add)"' "$RUNNER_TEMP/lab.json")
+          echo "::notice title=Points::$points"
