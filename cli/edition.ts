@@ -3,80 +3,119 @@
  * to hand out to a class, without the solutions and the kit's own tests.
  *
  * `--out DIR`: the folder to write to. If it has an edition already, your changes in it are kept, and the
- * previous version goes to DIR-backups.
+ * previous version goes to DIR-backups. The edition keeps its labs, checkpoints and hints, unless you name others.
  *
- * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs.
+ * `--labs 1,3`: the labs that students work on. Finished components replace the others. A new edition has all labs.
  * With `--labs small`, the edition has all labs, and the autograder for Gradescope grades the small components, which
  * students build in the lessons.
  *
  * `--checkpoints`: include the checkpoints, our version of the file after each lesson. Students who are stuck can
- * continue from a checkpoint, but they can also read the solution of each chapter.
+ * continue from a checkpoint, but they can also read the solution of each chapter. `--no-checkpoints` takes them out again.
  *
- * `--no-recipes`: leave out the hints that are nearly the code. Later versions in the same folder leave them out, too,
- * until you add `--recipes`.
+ * `--no-recipes`: leave out the hints that are nearly the code. `--recipes` brings them back.
  *
  * `--gradescope FILE.zip`: write an autograder for Gradescope for the same labs. It contains the solutions, so do not hand it out.
  */
 
-import { existsSync, writeFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { basename, dirname, resolve, sep } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type Lab, readCatalog } from '#course/catalog.ts'
 import { frontPageOf } from '#course/guides/guide-files.ts'
 import { readExports } from '#course/migrate/homes.ts'
 import { SMALL, select } from '#course/runner/session/selection.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
+import { refuseRepeatedOptions } from '#course/terminal/repeated-options.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { listFiles } from '#kit/system/file-tree.ts'
-import { autograderFor } from './edition/autograder.ts'
+import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { autograderFor, readGraded } from './edition/autograder.ts'
+import { type Choices, describeChanges, readChoices } from './edition/choices.ts'
 import { editionFiles } from './edition/edition-files.ts'
 import { adviceAboutSteps } from './edition/moved-steps.ts'
-import { describeRecipes, removeRecipes, WITHOUT_RECIPES } from './edition/recipes.ts'
+import { describeRecipes, removeRecipes } from './edition/recipes.ts'
 import { MINE } from './edition/teachers-changes.ts'
 import { adviceAboutReadme } from './edition/texts.ts'
-import { describeWritten, isFree, writeEdition } from './edition/write-edition.ts'
+import { describeWritten, isFree, isWorkshop, writeEdition } from './edition/write-edition.ts'
+
+const OPTIONS = {
+  out: { type: 'string' },
+  labs: { type: 'string' },
+  checkpoints: { type: 'boolean' },
+  'no-checkpoints': { type: 'boolean' },
+  recipes: { type: 'boolean' },
+  'no-recipes': { type: 'boolean' },
+  gradescope: { type: 'string' },
+} as const
 
 export async function main(args: string[]): Promise<number> {
-  const { values } = parseArgs({
-    args,
-    options: {
-      out: { type: 'string' },
-      labs: { type: 'string' },
-      checkpoints: { type: 'boolean', default: false },
-      recipes: { type: 'boolean', default: false },
-      'no-recipes': { type: 'boolean', default: false },
-      gradescope: { type: 'string' },
-    },
-  })
-  if (!values.out && !values.gradescope)
-    throw new UsageError('Name a folder to write to, for example: npm run edition -- --out ../classroom')
-  if (values.recipes && values['no-recipes']) throw new UsageError('Choose either --recipes or --no-recipes.')
-  const isShortPath = values.labs === SMALL
-  const labs = chooseLabs(readCatalog(), isShortPath ? undefined : values.labs)
-  if (values.out) {
-    const hadRecipes = !existsSync(resolve(values.out, WITHOUT_RECIPES))
-    const withRecipes = values.recipes || (hadRecipes && !values['no-recipes'])
-    await write(resolve(values.out), labs, values.checkpoints, withRecipes)
+  const { folder, zip, labs: typed, withCheckpoints, withRecipes } = readOptions(args)
+  const catalog = readCatalog()
+  if (folder) refuseOtherFolder(folder)
+  const before = folder ? readChoices(folder, catalog) : undefined
+  const gradedBefore = zip ? readGraded(zip) : undefined
+  // Without --labs, an edition keeps its labs, and an autograder takes those of the edition, or else keeps its own.
+  const named = typed ?? (before?.labs.length ? numbersOf(before.labs) : folder ? undefined : gradedBefore?.join())
+  const labs = chooseLabs(catalog, named === SMALL ? undefined : named)
+  if (folder) {
+    const choices = {
+      labs,
+      withCheckpoints: withCheckpoints ?? before?.withCheckpoints ?? false,
+      withRecipes: withRecipes ?? before?.withRecipes ?? true,
+    }
+    await write(folder, choices)
+    for (const line of before ? describeChanges(before, choices) : []) console.log(line)
   }
-  if (values.gradescope) {
-    const graded = isShortPath ? [SMALL] : labs.map((lab) => String(lab.number))
-    writeFileSync(resolve(values.gradescope), autograderFor(root, graded))
-    console.log(
-      `${values.gradescope} is the autograder for Gradescope. It contains the solutions, so do not hand it out.`,
-    )
+  if (zip) {
+    const isShortPath = (typed ?? gradedBefore?.join()) === SMALL
+    writeAutograder(zip, isShortPath ? SMALL : numbersOf(labs), gradedBefore?.join())
   }
   return 0
 }
 
-async function write(
-  folder: string,
-  labs: readonly Lab[],
-  withCheckpoints: boolean,
-  withRecipes: boolean,
-): Promise<void> {
+function readOptions(args: string[]) {
+  const { values } = parseArgs({ args, options: OPTIONS })
+  refuseRepeatedOptions(args, OPTIONS)
+  const { out, gradescope, labs } = values
+  if (out === '' || gradescope === '' || (!out && !gradescope))
+    throw new UsageError('Name a folder to write to, for example: npm run edition -- --out ../classroom')
+  const choose = (name: 'checkpoints' | 'recipes') => {
+    const [isOn, isOff] = [values[name], values[`no-${name}`]]
+    if (isOn && isOff) throw new UsageError(`Choose either --${name} or --no-${name}.`)
+    if ((isOn || isOff) && !out) throw new UsageError(`--${isOn ? '' : 'no-'}${name} needs --out DIR for the edition.`)
+    return isOff ? false : isOn
+  }
+  const folder = out && resolve(out)
+  const zip = gradescope && resolve(gradescope)
+  if (zip && folder && (zip + sep).startsWith(folder + sep)) {
+    throw new UsageError(
+      'The autograder contains the solutions, so it must not lie in the edition. Choose another place.',
+    )
+  }
+  return { folder, zip, labs, withCheckpoints: choose('checkpoints'), withRecipes: choose('recipes') }
+}
+
+function refuseOtherFolder(folder: string): void {
   if (!isFree(folder))
     throw new UsageError(`${folder} has other files in it. Name an empty folder, or one with an edition.`)
+  if (isWorkshop(folder)) {
+    throw new UsageError(`${folder} is a workshop with the solutions. Name an empty folder, or one with an edition.`)
+  }
+}
+
+/** @param graded as the checker's `--lab` takes it */
+function writeAutograder(zip: string, graded: string, before: string | undefined): void {
+  writeFiles(dirname(zip), [[basename(zip), autograderFor(root, graded.split(','))]])
+  console.log(`${zip} is the autograder for Gradescope. It contains the solutions, so do not hand it out.`)
+  const change = before === undefined || before === graded ? '' : `, and no longer --labs ${before}`
+  console.log(`It grades --labs ${graded}${change}.`)
+}
+
+function numbersOf(labs: readonly Lab[]): string {
+  return labs.map(({ number }) => number).join()
+}
+
+async function write(folder: string, { labs, withCheckpoints, withRecipes }: Choices): Promise<void> {
   const progress = createProgressLine(process.stdout)
   progress.show('Writing the edition')
   const files = await editionFiles(root, labs, { withCheckpoints, withRecipes })
@@ -87,7 +126,7 @@ async function write(
   console.log(`The edition with lab${labs.length > 1 ? 's' : ''} ${titles} is in ${folder}`)
   console.log(
     withCheckpoints
-      ? 'Its lessons have checkpoints, so students can read the solution of each chapter.'
+      ? 'Its lessons have checkpoints, so students can read the solution of each chapter. --no-checkpoints removes them.'
       : 'Its lessons have no checkpoints. --checkpoints adds them.',
   )
   console.log(describeRecipes(folder, withRecipes))

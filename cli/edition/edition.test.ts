@@ -184,7 +184,7 @@ describe('the kit for a class', () => {
 })
 
 describeWith(['jq'], 'the workflow for GitHub', () => {
-  it('writes the two notices with the points', () => {
+  it('writes a notice with the points', () => {
     const { jobs } = parseYaml(template('classroom.yml')) as Record<
       'jobs',
       Record<string, { steps: { run?: string }[] }>
@@ -199,10 +199,7 @@ describeWith(['jq'], 'the workflow for GitHub', () => {
     const env = { PATH: `${place}:${process.env.PATH}`, RUNNER_TEMP: place }
     const printed = execFileSync('bash', ['--norc', '-e', '-c', script], { env, encoding: 'utf8' })
     rmSync(place, { recursive: true })
-    expect(printed.trim().split('\n')).toEqual([
-      '::notice title=Autograding complete::Points 35/160',
-      '::notice title=Autograding report::{"totalPoints":35,"maxPoints":160}',
-    ])
+    expect(printed).toBe('::notice title=Points::35 of 160\n')
   })
 })
 
@@ -284,6 +281,22 @@ describe('a kit for a class that is written again', () => {
       expect(writeEdition(folder, edition('3', ['pop', 'push']), new Map()).notes).toEqual([])
     },
   )
+
+  it('removes a page that the new version lacks, and overwrites no file that it has not written', () => {
+    writeEdition(folder, edition('1', ['pop']).set('docs/old.md', 'Old'), new Map())
+    writeFileSync(join(folder, 'docs/new.md'), 'Mine')
+    const { notes } = writeEdition(folder, edition('2', ['pop']).set('docs/new.md', 'New'), new Map())
+    expect(readdirSync(join(folder, 'docs')).sort()).toEqual(['new.md', 'new.md.mine'])
+    expect(notes).toEqual([expect.stringContaining('yours is kept as docs/new.md.mine')])
+  })
+
+  it("leaves a student's files under their names if their lab leaves the edition", () => {
+    writeEdition(folder, edition('1', ['pop']), new Map())
+    writeFileSync(queue(), '// Mine')
+    const { notes } = writeEdition(folder, new Map([['labs/04-controllers/lab.yaml', '']]), new Map())
+    expect(readFileSync(queue(), 'utf8')).toBe('// Mine')
+    expect(notes).toEqual([expect.stringContaining('labs/03-scheduler is no longer part of this edition')])
+  })
 
   it('takes checkpoints back that an earlier version had', () => {
     const checkpoint = 'labs/03-scheduler/lessons/scheduler/01-bind.diff'

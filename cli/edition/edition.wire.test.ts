@@ -116,14 +116,15 @@ describeWith(['chromium'], 'its site', () => {
   })
 })
 
-it('stays without recipes in a new version, also in a lab.yaml that the teacher has changed', async () => {
+it('keeps its lab and stays without recipes in a new version, also in a lab.yaml that the teacher has changed', async () => {
   const classroom = join(folder, 'classroom')
   const labYaml = join(classroom, 'labs/03-scheduler/lab.yaml')
-  const args = ['cli/start.mjs', 'edition', '--out', classroom, '--labs', '3']
+  const args = ['cli/start.mjs', 'edition', '--out', classroom]
   writeEdition(classroom, files, readExports(root), 'beside')
   writeFileSync(labYaml, `${readFileSync(labYaml, 'utf8')}# My remark\n`)
   for (const flags of [['--no-recipes'], []]) {
     const { stdout } = await promisify(execFile)(process.execPath, [...args, ...flags], { cwd: root })
+    expect(stdout).toContain('The edition with lab 3 (Scheduler) is in')
     expect(stdout).toContain('It has no hints that are nearly the code')
     expect(readFileSync(labYaml, 'utf8')).toMatch(/question:[\s\S]*# My remark/)
     expect(readFileSync(labYaml, 'utf8')).not.toContain('recipe:')

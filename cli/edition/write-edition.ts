@@ -15,7 +15,7 @@ import { renameSync } from '#kit/system/files.mjs'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
-import type { Tree } from '../update/repository.ts'
+import type { Entry, Tree } from '../update/repository.ts'
 import { pagesOfDeletedText } from './moved-steps.ts'
 import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
 
@@ -57,7 +57,9 @@ export function writeEdition(
   const isOld = hasEdition(folder)
   const notes: string[] = []
   const hashes = isOld ? readHashes(folder, notes) : undefined
-  const { base, mine } = isOld ? readWork(folder, hashes, treeOf) : { base: new Map(), mine: new Map() }
+  const { base, mine } = isOld
+    ? readWork(folder, hashes, [...target.keys()], treeOf)
+    : { base: new Map(), mine: new Map() }
   const isTeachers = backups === 'beside'
   const handedOut = isTeachers ? Object.keys(hashes ?? {}) : []
   const gone = [...removedPaths(folder, handedOut), ...pagesOfDeletedText(folder, handedOut, [...target.keys()])]
@@ -70,11 +72,15 @@ export function writeEdition(
   const newer = kept.filter(([path, { id }]) => ![id, base.get(path)?.id].includes(target.get(path)!.id))
   // The teacher's file wins if the kit's seems not to have changed.
   for (const [path] of kept) base.set(path, target.get(path)!)
+  const ofFormerLabs = new Map<string, Entry>()
   for (const lab of existsSync(join(folder, 'labs')) && isOld ? labNames(folder) : []) {
     const own = [...mine.keys()].filter((path) => path.startsWith(`labs/${lab}/src/`))
     if ([...target.keys()].some((path) => path.startsWith(`labs/${lab}/src/`))) continue
     if (own.some((path) => mine.get(path)!.id !== base.get(path)?.id)) {
-      notes.push(`labs/${lab} is no longer part of this edition. Its written parts are in the previous edition.`)
+      // A teacher's folder is handed out, but a student may still have to hand this work in.
+      const place = isTeachers ? 'are in the previous edition' : `stay in labs/${lab}/src`
+      notes.push(`labs/${lab} is no longer part of this edition. Its written parts ${place}.`)
+      for (const path of isTeachers ? [] : own) ofFormerLabs.set(path, mine.get(path)!)
     }
     for (const path of own) for (const tree of [mine, base]) tree.delete(path)
   }
@@ -87,8 +93,10 @@ export function writeEdition(
       mergeTexts: () => undefined,
     },
   )
-  const previous = isOld ? setAside(folder, [...target.keys()], backups) : undefined
-  const files = [...merged.tree]
+  const outdated = Object.keys(hashes ?? {}).filter((path) => !merged.tree.has(path) && !path.split('/').includes('..'))
+  const previous = isOld ? setAside(folder, [...target.keys(), ...outdated], backups) : undefined
+  for (const path of outdated) rmSync(join(folder, path), { force: true })
+  const files = [...merged.tree, ...ofFormerLabs]
     .filter(([path]) => !isBelow(path, removed) && !(isTeachers && MINE.test(path)))
     .map(([path, { id }]) => [path, texts.get(id)!] as const)
   const newHashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))
@@ -150,10 +158,21 @@ function readHashes(folder: string, notes: string[]): Hashes | undefined {
   return undefined
 }
 
-/** The files as they were handed out, and as they are now. One that was deleted comes back. */
-function readWork(folder: string, hashes: Hashes | undefined, treeOf: (files: Files) => Tree) {
+/**
+ * The files as they were handed out, and as they are now. One that was deleted comes back.
+ *
+ * @param coming the paths of the new version, at which the owner of the folder may have files of their own
+ */
+function readWork(
+  folder: string,
+  hashes: Hashes | undefined,
+  coming: readonly string[],
+  treeOf: (files: Files) => Tree,
+) {
   const present = REPLACED.flatMap((each) => listFiles(join(folder, each), true).map((path) => `${each}/${path}`))
-  const paths = [...Object.keys(hashes ?? {}), ...present].filter((path) => existsSync(join(folder, path)))
+  const paths = [...new Set([...Object.keys(hashes ?? {}), ...present, ...coming])].filter((path) =>
+    existsSync(join(folder, path)),
+  )
   const now = treeOf(new Map(paths.map((path) => [path, readFileSync(join(folder, path))])))
   const base = new Map(Object.entries(hashes ?? {}).map(([path, id]) => [path, { mode: '', id }]))
   for (const [path, entry] of now) {
@@ -176,7 +195,13 @@ export function describeWritten({ previous, migrated, notes }: Written): string[
 
 /** Whether an edition may be written here without covering what somebody else has put there. */
 export function isFree(folder: string): boolean {
-  return !existsSync(folder) || listFolder(folder).every((name) => name === '.git') || hasEdition(folder)
+  if (!existsSync(folder)) return true
+  return statSync(folder).isDirectory() && (listFolder(folder).every((name) => name === '.git') || hasEdition(folder))
+}
+
+/** A workshop is written like an edition, but is the whole kit. No edition has the checker. */
+export function isWorkshop(folder: string): boolean {
+  return existsSync(join(folder, 'checker', 'judge'))
 }
 
 export function hasEdition(folder: string): boolean {
@@ -189,7 +214,7 @@ export function hasEdition(folder: string): boolean {
 /**
  * Files that the new edition does not have must not stay, and none may be lost.
  *
- * @param written paths that will be written
+ * @param written paths that will be written or removed
  */
 function setAside(folder: string, written: readonly string[], backups: 'inside' | 'beside'): string {
   const home = backups === 'inside' ? '.' : join('..', `${basename(folder)}-backups`)
