@@ -9,7 +9,8 @@
  *
  * `--sample`: write a sample class into private/sample, and print the command that grades it.
  *
- * `--out DIR`: keep results and reports in DIR. After Ctrl-C, the same command continues the run.
+ * `--out DIR`: keep results and reports in DIR. Files of your own in DIR are never overwritten. After
+ * Ctrl-C, the same command continues the run.
  *
  * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. Without
  * it, the students are taken from the file of `--gradebook`. `--id-column NAME` names the column with the ids, if it is
@@ -51,7 +52,8 @@
  * overrides.yaml in the folder of results.
  *
  * `--trust`: run the submitted code without a sandbox, as your user. Use it only for people whom you trust. By default,
- * the code runs in Docker containers, or in Linux namespaces if there is no Docker engine.
+ * the code runs in Docker containers, or in Linux namespaces if there is no Docker engine. Where there is neither,
+ * only the labs of this kit, the sample class and the formats of autograders are graded without this option.
  *
  * `--on-cluster`: let the pods of a Kubernetes cluster judge the submissions. `--kubeconfig FILE` names the cluster;
  * the default is $KUBECONFIG, or the cluster of `npm start`. `--workers 10` is the number of pods at a time.
@@ -76,6 +78,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import type { GradingCluster } from '../checker/cluster/grade-on-cluster.ts'
 import { bindAnswers } from '../checker/grade/bind-answers.ts'
+import { listSome } from '../checker/grade/change-questions.ts'
 import { includesAll, readHistory, writeHistory } from '../checker/grade/history.ts'
 import { limitTo } from '../checker/grade/merge.ts'
 import { stepsWithPartCredit } from '../checker/grade/partial-credit.ts'
@@ -91,11 +94,12 @@ import { fingerprintOf } from '../checker/intake/fingerprint.ts'
 import { withLessonHistory } from '../checker/intake/lesson-history.ts'
 import { hashOfHidden, isHidden, visibleIdOf } from '../checker/judge/hidden-tests.ts'
 import { judgeSubmission } from '../checker/judge/judge-submission.ts'
-import { strongestIsolation, whyNoSandbox } from '../checker/judge/sandbox/choose-isolation.ts'
-import { type Isolation, podIsolation, processIsolation } from '../checker/judge/sandbox/isolate.ts'
+import { podIsolation, processIsolation } from '../checker/judge/sandbox/isolate.ts'
 import { FORMATS, FORMATS_OF_ONE } from '../checker/report/formats.ts'
 import { plainLine, plainText } from '../checker/report/plain-text.ts'
+import { refuseToOverwrite } from '../checker/report/results-folder.ts'
 import { type Flags, readFlags } from './checker/flags.ts'
+import { chooseIsolation } from './checker/isolation.ts'
 import { withLockedResults } from './checker/lock.ts'
 import { ignoreNewResults, warnAboutGit } from './checker/private-files.ts'
 import { describeRun, review } from './checker/review.ts'
@@ -116,7 +120,7 @@ type StandIns = Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readon
 export async function main(args: string[], standIns: StandIns = {}): Promise<number> {
   const values = readFlags(args)
   if (values.sample) {
-    console.log(writeSampleClass(root, process.cwd(), (await strongestIsolation()) !== processIsolation))
+    console.log(writeSampleClass(root, process.cwd()))
     return 0
   }
   return values.out ? withLockedResults(values.out, () => check(values, standIns)) : check(values, standIns)
@@ -156,7 +160,14 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
     const history = readHistory(out)
     const uploads = new Map(delivered.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
     const all = delivered.map((delivery) => withFirstTime(delivery, uploads.get(delivery.student.id)!, history))
-    const chosen = chooseStudents(all, values.only)
+    const named = chooseStudents(all, values.only)
+    const chosen = isOneStudent ? onlySubmission(named, values.format) : named
+    if (out)
+      refuseToOverwrite(
+        out,
+        all.map(({ student }) => student.id),
+        values.gradebook !== undefined,
+      )
     // An assignment's file always gets all its grades.
     const isWhole = values.inFile.includes('submissions') && seed === undefined
     const isChosen = (delivery: Delivery, row: string) =>
@@ -198,11 +209,7 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
         throw interrupt.signal.aborted ? error : new UsageError(error.message)
       })
     }
-    const isolation = cluster
-      ? podIsolation
-      : values.trust
-        ? processIsolation
-        : await isolationFor(all.length === 1 && !incidents)
+    const isolation = cluster ? podIsolation : await chooseIsolation(values, all)
     progressLine.show('judging …')
     const kit = standIns.kit ?? hashKit(root)
     const hiddenRows = labs.flatMap((lab) => lab.steps.map(({ id }) => id)).filter(isHidden)
@@ -284,13 +291,14 @@ function howToContinue({ out, again }: { readonly out?: string | undefined; read
     : 'The same command continues from here.'
 }
 
-/** One submission may be your own, or that of an autograder, which is in a container itself. */
-async function isolationFor(isOneSubmission: boolean): Promise<Isolation> {
-  const isolation = await strongestIsolation()
-  if (isolation !== processIsolation || isOneSubmission) return isolation
+/** An autograder's format has room for one submission. Other folders of that upload, such as a report, are left out. */
+function onlySubmission(deliveries: readonly Delivery[], format: string): readonly Delivery[] {
+  const withCode = groupByWork(deliveries.filter(({ work }) => work))
+  if (withCode.length <= 1) return withCode[0] ?? deliveries
+  const names = withCode.map(([{ student }]) => plainLine(student.name))
   throw new UsageError(
-    `No sandbox is available, so the submitted code could read and change your files. ${whyNoSandbox()} ` +
-      'If you trust the submitted code, add --trust.',
+    `--format ${format} prints one submission, but there are several: ${listSome(names)}. ` +
+      'Hand in only one of them, or choose one with --only.',
   )
 }
 

@@ -58,17 +58,19 @@ export interface FinalGrade {
   readonly hidden: HiddenTestVisibility
   /** The steps for which the instructor gives partial credit. */
   readonly partial?: Decisions['partial']
-  /** Why the points differ from those of the tests. */
+  /** Why the points differ from those of the tests. The student reads these. */
   readonly notes: readonly string[]
+  /** What the instructor has noted for themselves. It must reach no student. */
+  readonly privateNote?: string
 }
 
 export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): FinalGrade {
-  const { extra = 0, note, ...own } = decisions.students?.[grade.id] ?? {}
+  const { extra = 0, note, to_student, ...own } = decisions.students?.[grade.id] ?? {}
   // Decisions about other steps belong to another assignment.
   const isGraded = (id: string) => grade.labs.some((lab) => lab.steps.some(({ step }) => step === id))
   const excused = own.excused?.filter(isGraded) ?? []
   const decided = Object.fromEntries(Object.entries(own.points ?? {}).filter(([step]) => isGraded(step)))
-  const notes: string[] = note ? [note] : []
+  const notes: string[] = to_student ? [to_student] : []
   const steps = grade.labs
     .flatMap((lab) => lab.steps)
     .map((step): FinalStep => {
@@ -138,6 +140,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     hidden: decisions.hidden ?? 'count',
     ...(decisions.partial && { partial: decisions.partial }),
     notes,
+    ...(note && { privateNote: note }),
   }
 }
 

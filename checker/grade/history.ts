@@ -158,6 +158,13 @@ export function readHistory(folder: string | undefined): History {
   return { ...withMaps({ format: FORMAT, runs: 0, assignments: [] }), inherited, people }
 }
 
+/** False only if the folder's history shows that no run has had a gradebook. */
+export function hasFilledGradebook(folder: string): boolean {
+  const stored = readStored(join(folder, FILE), parseHistory, 'Check your answers about uploads.')
+  if (stored?.format !== FORMAT) return true
+  return stored.cells.size > 0 || stored.assignments.some(({ setup }) => setup?.column !== undefined)
+}
+
 export function writeHistory(folder: string, history: History): void {
   const text = JSON.stringify(history, (_, value) => (value instanceof Map ? [...value] : value))
   writeWhole(join(folder, FILE), `${text}\n`)

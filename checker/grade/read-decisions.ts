@@ -76,6 +76,7 @@ export function readDecisions(
     (read: Read, key: Read = text): Read =>
     (value, where) => {
       if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(where, 'must be a mapping')
+      if (hasDecimalComma(value)) fail(where, 'seems to have a decimal comma. Write a point instead, as in 7.5')
       return Object.fromEntries(
         Object.entries(value).map(([name, each]) => [key(name, where), read(each, `${where}, ${name}:`)]),
       )
@@ -110,6 +111,7 @@ export function readDecisions(
     excused: steps,
     submitted: time,
     note: text,
+    to_student: text,
   })
   const whole = fields({
     submissions: texts,
@@ -145,6 +147,13 @@ export function readDecisions(
   const decisions = whole(readYaml(file) || {}, 'the file') as Decisions & Subject
   const problem = problemOfMarks(decisions)
   return problem ? fail('oral:', problem) : decisions
+}
+
+/** To YAML, `{ extra: 7,5 }` has the two fields `extra: 7` and `5`. */
+function hasDecimalComma(mapping: object): boolean {
+  const entries = Object.entries(mapping)
+  const hasFraction = entries.some(([name, value]) => /^\d+$/.test(name) && value === null)
+  return hasFraction && entries.some(([, value]) => typeof value === 'string' && /^-?\d+$/.test(value))
 }
 
 function readYaml(file: string): unknown {

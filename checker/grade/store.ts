@@ -43,7 +43,7 @@ export function fileNameOf(id: string): string {
     .replace(/[^\p{L}\p{M}\p{N}.-]/gu, '_')
     .slice(0, 80)
   const fits = (name: string) => Buffer.byteLength(name) <= MAX_NAME_BYTES
-  if (plain === id && fits(id) && !['', '.', '..', 'results', 'class'].includes(id)) return id
+  if (plain === id && fits(id) && !['', '.', '..', 'results', 'class', 'copies'].includes(id)) return id
   const hash = createHash('sha256').update(id).digest('hex').slice(0, 8)
   return fits(`${plain}-${hash}`) ? `${plain}-${hash}` : `${plain.slice(0, 40)}-${hash}`
 }
@@ -67,8 +67,10 @@ export function readStored<Value>(
   } catch {
     // It is set aside below.
   }
-  renameSync(file, `${file}.damaged`)
-  console.error(`${file} is damaged, and was renamed to ${basename(file)}.damaged. ${consequence}`)
+  let aside = `${file}.damaged`
+  for (let count = 2; existsSync(aside); count++) aside = `${file}.damaged-${count}`
+  renameSync(file, aside)
+  console.error(`${file} is damaged, and was renamed to ${basename(aside)}. ${consequence}`)
   return undefined
 }
 

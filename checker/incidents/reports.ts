@@ -2,12 +2,12 @@
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
-import { writeWhole } from '../grade/store.ts'
 import type { Roster } from '../intake/roster.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
 import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from '../report/answers.ts'
 import type { ClassRow } from '../report/class-page.ts'
 import { plainLine, plainText } from '../report/plain-text.ts'
+import { INCIDENT_FILES, openResults } from '../report/results-folder.ts'
 import { sandboxNote } from '../report/sandbox-note.ts'
 import { studentPage } from '../report/student-page.ts'
 import { numberOfIncident } from '../shared/incident-steps.ts'
@@ -64,17 +64,18 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
 export function writeIncidentReports(out: string, rows: readonly ClassRow[], lab: Lab, roster: Roster): string {
   const titles = titlesOf(lab)
   const lines = linesOf(rows, lab, roster).map(({ id, name, cells, points, notes }) => ({
-    id,
+    id: plainText(id),
     name,
     ...Object.fromEntries(cells.map((cell, at) => [titles[at], cell.points])),
     points,
     notes: notes.join('; '),
   }))
-  writeWhole(join(out, 'incidents.csv'), writeTable(['id', 'name', ...titles, 'points', 'notes'], lines))
+  const files = new Map([['incidents.csv', writeTable(['id', 'name', ...titles, 'points', 'notes'], lines)]])
   for (const { grade, final } of rows) {
     const name = encodeURIComponent(Buffer.from(grade.id).toString()).slice(0, MAX_NAME)
-    writeWhole(join(out, 'incidents', `${name}.html`), studentPage(grade, final))
+    files.set(`incidents/${name}.html`, studentPage(grade, final))
   }
+  openResults(out).replace(files, (path) => INCIDENT_FILES.test(path))
   return `Points: ${join(out, 'incidents.csv')}. Reports with the commands: ${join(out, 'incidents')}`
 }
 
@@ -104,7 +105,14 @@ function lineOf({ grade, final }: ClassRow, lab: Lab): Line {
   })
   const problem = grade.status === 'graded' ? [] : [`${grade.status}: ${grade.reason}`]
   const remarks = (grade.remarks ?? []).filter((remark) => !final.questions.some((each) => each.includes(remark)))
-  const notes = [...problem, ...final.questions, grade.assumption ?? [], ...remarks, ...final.notes].flat()
+  const notes = [
+    ...problem,
+    ...final.questions,
+    grade.assumption ?? [],
+    ...remarks,
+    ...final.notes,
+    final.privateNote ?? [],
+  ].flat()
   return {
     id: plainLine(grade.id),
     name: plainLine(grade.name),

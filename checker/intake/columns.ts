@@ -4,6 +4,7 @@
  * Moodle and Blackboard name them in the teacher's language, so they are identified by their order and content. If that
  * is ambiguous, the instructor must name the column.
  */
+import { ACCOUNTS, FIRST_NAMES, GROUPS, IDS, LAST_NAMES, NAMES } from './column-titles.ts'
 import { readTime } from './platform-time.ts'
 import type { Table } from './spreadsheet.ts'
 
@@ -25,33 +26,6 @@ export interface Columns {
   readonly grade: number
   readonly maximum: number
 }
-
-/**
- * Names in exports of Canvas, Classroom 50, GitHub Classroom and Gradescope, and in handwritten lists, the most
- * specific first.
- */
-const IDS = [
-  'ID',
-  'canvas_user_id',
-  'Identifier',
-  'SIS User ID',
-  'SIS Login ID',
-  'SID',
-  'ID number',
-  'Student ID',
-  'Username',
-  'Email address',
-  'Email',
-  'github_username',
-  'user_id',
-  'login_id',
-]
-/** What teachers call the column that GitHub Classroom calls `github_username`. */
-const ACCOUNTS = ['GitHub', 'GitHub account', 'GitHub login', 'GitHub user', 'GitHub name', 'GitHub handle']
-const GROUPS = ['Group', 'Groups', 'group_name', 'Team']
-const NAMES = ['Student', 'Full name', 'Name']
-const FIRST_NAMES = ['First name', 'FirstName']
-const LAST_NAMES = ['Last name', 'LastName', 'Surname']
 
 export function columnsOf(table: Table, idColumn?: string): Columns {
   const own = (names: readonly string[]) => names.map((name) => table.indexOf(name)).filter((index) => index >= 0)
@@ -121,7 +95,11 @@ function moodleColumns(table: Table, known: Columns): Columns | undefined {
   if (known.platform || known.login >= 0 || table.indexOf('canvas_user_id') >= 0) return undefined
   const places = table.columns.map((_, index) => index)
   const countParticipants = (index: number) => new Set(participantsIn(table, index).map((row) => row[index])).size
-  const id = places.find((index) => !known.groups.includes(index) && countParticipants(index) > table.rows.length / 2)
+  // A column `ID` always has the ids. In some languages, that is Moodle's title for the participants.
+  const candidates = table.indexOf('ID') >= 0 ? [table.indexOf('ID')] : places
+  const id = candidates.find(
+    (index) => !known.groups.includes(index) && countParticipants(index) > table.rows.length / 2,
+  )
   if (id === undefined) return undefined
   const rows = participantsIn(table, id)
   const cellsOf = (index: number) => rows.map((row) => (row[index] ?? '').trim())
@@ -129,6 +107,9 @@ function moodleColumns(table: Table, known: Columns): Columns | undefined {
   const isMaximum = (index: number) => new Set(cellsOf(index)).size === 1 && (numberIn(cellsOf(index)[0]!) ?? 0) > 0
   const found = places.find((index) => index > id && isGrade(index) && isMaximum(index + 1))
   const grade = table.indexOf('Grade') >= 0 ? table.indexOf('Grade') : (found ?? -1)
+  // In a table of the instructor's own, `Seat 12` looks like a participant, too.
+  const isElsewhere = known.id >= 0 ? known.id !== id : id > 0
+  if (isElsewhere && found === undefined && table.indexOf('Maximum grade') < 0) return undefined
   // `stud4711` and `s-4711` may be student numbers of the university.
   const [, word = ''] = PARTICIPANT.exec(cellsOf(id)[0]!) ?? []
   if (/^[\w.-]+$/.test(word) && (grade < 0 || word.length < 5)) return undefined

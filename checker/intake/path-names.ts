@@ -83,7 +83,12 @@ function withLikeliestName(found: FoundSubmission, { isKnown, stored }: Evidence
   const renamed = { ...found, owner: { ...owner, name: withoutExtension(innerName) } }
   const id = nameOf(renamed.owner)
   if (isKnown(id)) return renamed
-  if (!isAlone || !ARCHIVE.test(innerName)) return found
+  if (!isAlone) return found
+  if (!ARCHIVE.test(innerName)) {
+    // Earlier releases stored such a student under the name of the class's folder.
+    const isStored = stored.some((each) => each.id === owner.name)
+    return isGenericFolder(owner.name) && mayNameStudent(id) && !isGenericFolder(id) && !isStored ? renamed : found
+  }
   const hasOwnName = claimedName({ ...renamed, ownId: undefined, record: undefined }) !== undefined
   if (hasOwnName || (isGenericFolder(owner.name) && mayNameStudent(id))) return renamed
 

@@ -5,14 +5,17 @@
  * Papaparse parses them. A table also knows the position of each row in the text, so that single cells can be replaced
  * and all other text stays the same.
  */
+
 import { readFileSync } from 'node:fs'
 import Papa from 'papaparse'
 import { decodeValidText } from '#kit/valid-text.ts'
+import { FIRST_NAMES, IDS, LAST_NAMES, NAMES } from './column-titles.ts'
 
 const MARK = '\ufeff'
 const HOW_TO_SAVE = 'Export it again, or open it in your spreadsheet program and save it as "CSV UTF-8".'
 /** Excel's first line, which names the separator. */
 const SEPARATOR_LINE = /^"?sep=(.)"?\r?\n/i
+const MAX_ROWS_ABOVE_HEADER = 10
 const SEPARATORS = [',', ';', '\t', '|']
 /** Text that a spreadsheet program would take for a formula. Negative numbers are none. */
 const FORMULA = /^\s*[=+\-@\t\r](?!\d+([.,]\d+)?$)/
@@ -132,8 +135,12 @@ function guessSeparator(text: string): string {
   return scores.sort((a, b) => b.alike - a.alike || b.cells - a.cells)[0]!.separator
 }
 
-/** The first row with all cells. Titles above it have fewer. */
+/** The first row with two known titles, or else the first with all cells. Titles above it have fewer. */
 function headerOf(rows: readonly Row[]): number {
+  const known = new Set([...IDS, ...NAMES, ...FIRST_NAMES, ...LAST_NAMES].map(plainTitle))
+  const countKnown = ({ cells }: Row) => new Set(cells.map(plainTitle).filter((title) => known.has(title))).size
+  const named = rows.slice(0, MAX_ROWS_ABOVE_HEADER + 1).findIndex((row) => countKnown(row) > 1)
+  if (named >= 0) return named
   const filled = rows.map(({ cells }) => cells.filter((cell) => cell.trim() !== '').length)
   return Math.max(
     0,

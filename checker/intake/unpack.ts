@@ -82,7 +82,9 @@ export async function unpack(
     target.markUploadsWithoutCode()
   } catch (error) {
     if (error instanceof RejectedSubmission) throw error
-    throw new RejectedSubmission(`the archive cannot be unpacked: ${(error as Error).message}`)
+    const { code, message } = error as NodeJS.ErrnoException
+    const cause = code === 'ENAMETOOLONG' ? 'a path in it is too long, or is nested too deeply' : message
+    throw new RejectedSubmission(`the archive cannot be unpacked: ${cause}`)
   }
 }
 

@@ -4,8 +4,8 @@
  * An exam is drawn at random, so that no student can compute it, and then kept. So a printed sheet fits the key of
  * later runs, until the student's graded code changes.
  */
+
 import { createHash, randomInt } from 'node:crypto'
-import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { guideSection, readCatalog } from '#course/catalog.ts'
@@ -17,6 +17,7 @@ import type { Delivery } from '../intake/deliveries.ts'
 import { takeIn } from '../intake/take-in.ts'
 import { judgeSubmission } from '../judge/judge-submission.ts'
 import { type KitParts, readKitParts } from '../judge/pristine-tree.ts'
+import { ORAL_FILES, openResults } from '../report/results-folder.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { findCaughtChange, type JudgeStep } from './caught-change.ts'
 import { type Exam, keyPage, sheetsPage } from './oral-pages.ts'
@@ -50,14 +51,14 @@ export async function writeOral(
     })
   const exams = (await Promise.all(graded.map((grade) => limit(() => tryExamFor(grade))))).flat()
 
-  rmSync(join(folder, 'sheets'), { recursive: true, force: true })
-  for (const exam of exams) writeWhole(join(folder, 'sheets', `${fileNameOf(exam.id)}.html`), sheetsPage([exam]))
-  writeWhole(join(folder, 'sheets.html'), sheetsPage(exams))
   const guides = guideAddresses(run.root)
-  writeWhole(
-    join(folder, 'key.html'),
+  const files = new Map(exams.map((exam) => [`oral/sheets/${fileNameOf(exam.id)}.html`, sheetsPage([exam])]))
+  files.set('oral/sheets.html', sheetsPage(exams))
+  files.set(
+    'oral/key.html',
     keyPage(exams, (step) => guides.get(step) ?? ''),
   )
+  openResults(out).replace(files, (path) => ORAL_FILES.test(path))
 
   const listed = (what: string, people: readonly { readonly name: string }[]) =>
     people.length > 0 ? [`${what}: ${people.map(({ name }) => name).join(', ')}`] : []

@@ -72,6 +72,7 @@ export function classPage(
           .join(''),
       )
       .join(' ')}</span>`,
+    escapeMarkup(final.privateNote ?? ''),
   ])
   const progress = progressSection(rows)
   const handedIn = `${counted(rows.length, 'student')} ${rows.length === 1 ? 'has' : 'have'} handed in`

@@ -10,19 +10,18 @@
  *
  * A group has one submission, and so one report. All members read it, so it has no decisions about single members.
  */
+
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { pack } from 'tar-stream'
 import { finalGrade } from '../grade/final-grade.ts'
-import { writeWhole } from '../grade/store.ts'
 import { type ZipEntry, zipOf } from '../intake/zip-of.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { plainLine } from './plain-text.ts'
+import { FEEDBACK_ZIPS, openResults } from './results-folder.ts'
 import { studentPage, studentText } from './student-page.ts'
-
-export const FEEDBACK_ZIPS = { moodle: 'feedback-moodle.zip', canvas: 'feedback-canvas.zip' } as const
 
 const REPORT = 'report.html'
 const MOODLE = /^(.+?)(_\d+_assignsubmission_[a-z]+)/
@@ -53,10 +52,8 @@ export async function writeFeedback(
     if (file) zips.set(file.zip, [...(zips.get(file.zip) ?? []), file.entry])
     else missed.push(plainLine(grade.name))
   }
-  const written = [...zips].map(([name, entries]) => {
-    writeWhole(join(folder, name), zipOf(entries))
-    return `Reports to upload (${entries.length}): ${join(folder, name)}`
-  })
+  openResults(folder).replace(new Map([...zips].map(([name, entries]) => [name, zipOf(entries)])), () => false)
+  const written = [...zips].map(([name, entries]) => `Reports to upload (${entries.length}): ${join(folder, name)}`)
   return missed.length > 0 ? [...written, `Reports that are not in any zip to upload: ${missed.join('; ')}`] : written
 }
 
@@ -70,7 +67,7 @@ function reportOf(grade: SubmissionGrade, all: readonly SubmissionGrade[], decis
   const shown = group === undefined ? grade : { ...own, name: group }
   const members = group === undefined ? [] : all.filter((each) => each.group === group)
   const note = 'The points of the group, before decisions about single members'
-  const shared = { [grade.id]: { note, points: commonPoints(members, decisions) } }
+  const shared = { [grade.id]: { to_student: note, points: commonPoints(members, decisions) } }
   const final = finalGrade(shown, group === undefined ? decisions : { ...decisions, students: shared })
   return { page: Buffer.from(studentPage(shown, final)), text: Buffer.from(studentText(shown, final)) }
 }

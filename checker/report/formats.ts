@@ -64,7 +64,7 @@ export const FORMATS: Readonly<Record<string, (printed: Printed) => string | und
   ...FORMATS_OF_ONE,
 }
 
-/** @param needsGrade the platform has no word for "grade again": without a result, the student keeps the earlier points */
+/** @param needsGrade the format has no word for "grade again", so a failed run prints nothing, instead of 0 points */
 function ofOne(write: (row: ClassRow) => unknown, needsGrade: boolean) {
   return (printed: Printed) => {
     const row = rowsOf(printed)[0]!
@@ -167,7 +167,7 @@ function nbgraderOf(rows: readonly ClassRow[]): string {
     NBGRADER_COLUMNS,
     graded.map(({ grade, final }) => ({
       assignment: 'brain-and-muscle',
-      student_id: grade.id,
+      student_id: plainText(grade.id),
       last_name: plainLine(grade.name),
       timestamp: grade.submitted ?? '',
       raw_score: String(grade.points),

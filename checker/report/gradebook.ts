@@ -29,7 +29,7 @@ export function gradesTable(rows: readonly ClassRow[]): string {
   const othersOf = (final: FinalGrade) => round(final.points - totalOf(final.steps).points)
   const others = rows.some(({ final }) => othersOf(final) !== 0) ? [OTHER_POINTS] : []
   const lines = rows.map(({ grade, final }) => ({
-    id: grade.id,
+    id: plainText(grade.id),
     name: plainLine(grade.name),
     status: grade.status,
     points: final.questions.length > 0 || final.isExcused || final.isMissing ? '' : String(final.points),

@@ -49,7 +49,7 @@ export function tableOf(
     const name = plainLine(nameOf(grade))
     const total = final.isExcused ? 'excused' : describeTotal(final)
     const remarks = [
-      ...final.notes.map((note) => `    ${plainLine(note)}`),
+      ...[final.notes, final.privateNote ?? []].flat().map((note) => `    ${plainLine(note)}`),
       ...[...(grade.remarks ?? []), ...describeLostPoints(grade, final), ...stepsThatNeedALook(grade, final)].map(
         (remark) => `    ${plainLine(remark)}`,
       ),

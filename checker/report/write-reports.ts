@@ -5,11 +5,10 @@
  * that the folder knows.
  */
 
-import { rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { resolve } from 'node:path'
 import { finalGrade } from '../grade/final-grade.ts'
 import { isInChapter } from '../grade/lesson-progress.ts'
-import { fileNameOf, openStore, writeWhole } from '../grade/store.ts'
+import { fileNameOf, openStore } from '../grade/store.ts'
 import { isFromMoodle } from '../intake/owners.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
 import type { Isolation } from '../judge/sandbox/isolate.ts'
@@ -21,12 +20,14 @@ import { type ClassRow, classPage } from './class-page.ts'
 import type { CopiedPair } from './copies/find-copies.ts'
 import { groupCopies } from './copies/group-copies.ts'
 import { copiesPage } from './copies-page.ts'
-import { FEEDBACK_ZIPS } from './feedback.ts'
 import { jsonOf, junitOf } from './formats.ts'
 import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
 import type { ClassLessons } from './lessons-section.ts'
 import { plainJson, plainLine } from './plain-text.ts'
+import { GRADEBOOK, INCIDENT_FILES, ORAL_FILES, openResults, reportsOf } from './results-folder.ts'
 import { studentPage, studentText } from './student-page.ts'
+
+const MAX_NAMES = 20
 
 export interface ReportOptions {
   readonly decisions?: Decisions | undefined
@@ -44,6 +45,10 @@ export interface ReportOptions {
   readonly missing?: readonly Student[]
   /** True if the reports in the folder are those of other steps. */
   readonly replacesOthers?: boolean
+  /** True if the run has all submissions of its assignment, so that the reports of other students are outdated. */
+  readonly isWhole?: boolean
+  /** The absolute paths of the files that the run has read. They are never removed. */
+  readonly inputs?: readonly string[]
   /** Sentences about the run for the class page. */
   readonly remarks?: readonly string[]
 }
@@ -58,7 +63,8 @@ export function writeReports(
   const { decisions, gradebook, column, copies = [], lessons, roster, remarks = [] } = options
   const byName = grades.toSorted((a, b) => a.name.localeCompare(b.name))
   const rows: ClassRow[] = byName.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
-  const write = (name: string, text: string) => writeWhole(join(folder, name), text)
+  const files = new Map<string, string>()
+  const write = (name: string, text: string) => files.set(name, text)
   for (const { grade, final } of rows) {
     write(`${fileNameOf(grade.id)}.html`, studentPage(grade, final))
     write(`${fileNameOf(grade.id)}.txt`, studentText(grade, final))
@@ -71,13 +77,6 @@ export function writeReports(
   const all = grades.map((grade) => kept.get(grade.id) ?? grade)
   for (const { id } of grades) kept.delete(id)
   all.push(...kept.values())
-  // Nobody must get an old report by mistake.
-  const reportsOf = (id: string) => [`${fileNameOf(id)}.html`, `${fileNameOf(id)}.txt`]
-  const current = new Set(grades.flatMap(({ id }) => reportsOf(id)).map((name) => name.toLowerCase()))
-  const old = options.replacesOthers ? [...kept.keys()].flatMap(reportsOf) : []
-  for (const name of [...Object.values(FEEDBACK_ZIPS), ...old]) {
-    if (!current.has(name.toLowerCase())) rmSync(join(folder, name), { force: true })
-  }
 
   const filled = gradebook ? fillGradebook(gradebook, rows, column, roster, decisions?.keptCells) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
@@ -88,14 +87,28 @@ export function writeReports(
   write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons, options.answering))
   write('copies.html', copiesPage(groups, checkpoints, common))
   write('grades.csv', gradesTable(rows))
-  if (filled) write('gradebook.csv', filled.text)
+  if (filled) write(GRADEBOOK, filled.text)
   write('junit.xml', junitOf(all))
   // Last, so that a program that waits for it finds everything else.
   write('results.json', `${plainJson(jsonOf(all, isolation))}\n`)
+  openResults(folder).replace(files, createOutdatedTest(folder, [...kept.keys()], options))
   // The page itself has the questions.
   const nameOf = createNamer([...grades, ...(options.unjudged ?? []), ...(roster ?? [])])
   const inDoubt = rows.filter(({ final }) => final.questions.length > 0).map(({ grade }) => nameOf(grade))
-  return [...sentence('In doubt until you answer the questions in class.html', inDoubt), ...sentences]
+  return [...sentence('In doubt until you answer the questions in class.html', inDoubt), ...sentences].map(shorten)
+}
+
+/**
+ * Nobody must get an old report, or import an old gradebook, by mistake.
+ *
+ * @param others the ids of the students with results who are not in this run
+ */
+function createOutdatedTest(folder: string, others: readonly string[], options: ReportOptions) {
+  const { replacesOthers, isWhole, inputs = [] } = options
+  const ofOthers = new Set(replacesOthers || isWhole ? [] : others.flatMap(reportsOf))
+  const isCurrent = (path: string) =>
+    ofOthers.has(path) || INCIDENT_FILES.test(path) || (ORAL_FILES.test(path) && !replacesOthers)
+  return (path: string) => !isCurrent(path) && !inputs.includes(resolve(folder, path))
 }
 
 /** @param earlier the grades in the folder that are not from this run */
@@ -170,4 +183,11 @@ function aboutGradebook(filled: FilledGradebook): string[] {
 
 function sentence(beginning: string, names: readonly string[]): string[] {
   return names.length > 0 ? [`${beginning}: ${names.map(plainLine).join('; ')}`] : []
+}
+
+/** A roster may have thousands of names, which do not fit into a terminal. */
+function shorten(whole: string): string {
+  const parts = whole.split('; ')
+  if (parts.length <= MAX_NAMES) return whole
+  return `${parts.slice(0, MAX_NAMES).join('; ')}; and ${parts.length - MAX_NAMES} more, which class.html lists`
 }

@@ -67,7 +67,10 @@ export interface StudentDecisions extends Answers {
   readonly oral?: number
   readonly excused?: readonly string[]
   readonly submitted?: string
+  /** Only the instructor reads it. */
   readonly note?: string
+  /** It is printed in the student's report. */
+  readonly to_student?: string
   /** The answers that name an upload, by that name. */
   readonly uploads?: Readonly<Record<string, Answers>>
   /** Not in the file: the name of today's upload, the steps that are confirmed for it, and the answers about others. */

@@ -6,12 +6,14 @@
  *
  * @module-tag early
  */
+
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { courseSteps, readCatalog } from '#course/catalog.ts'
+import { WRITTEN_FILES } from '#course/written-files.ts'
 import { ownerOf } from '../../checker/intake/owners.ts'
 import { readTable } from '../../checker/intake/spreadsheet.ts'
 import { zipOf } from '../../checker/intake/zip-of.ts'
@@ -402,6 +404,7 @@ it('grades the class beside odd submissions and damaged results, and prints no e
   put('class/metadata/submission_metadata.yml', '{')
   put(`class/${'王'.repeat(84)}/a.zip`, work(RIGHT, '3.1'))
   put('class/x\x1b]0;title\x07/a.zip', work(RIGHT, '3.1'))
+  put(`results/${WRITTEN_FILES}`, '[]')
   put('results/ann.json', '{"name":"ann","labs":[{"steps":[{}]}]}')
   put('results/.applied-decisions', '{"cut')
   put('results/overrides.yaml', 'due: 2026-03-01')

@@ -1,6 +1,8 @@
 /** The command line of the checker, and which of its flags need each other. */
+
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { refuseRepeatedOptions } from '#course/terminal/repeated-options.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { FORMATS } from '../../checker/report/formats.ts'
 import { withAssignmentFile } from './assignment-file.ts'
@@ -26,7 +28,7 @@ const OPTIONS = {
   hidden: { type: 'string' },
   'on-cluster': { type: 'boolean', default: false },
   kubeconfig: { type: 'string' },
-  workers: { type: 'string', default: '10' },
+  workers: { type: 'string' },
   image: { type: 'string' },
   namespace: { type: 'string' },
   'node-selector': { type: 'string' },
@@ -46,6 +48,7 @@ export type Flags = ReturnType<typeof parse>['values'] & {
 
 export function readFlags(args: string[]): Flags {
   const parsed = parse(args)
+  refuseRepeatedOptions(args, OPTIONS)
   const typed = { ...parsed.values, submissions: parsed.positionals, inFile: [] }
   if (typed.sample) {
     if (args.length > 1) throw new UsageError('--sample only writes the sample class. Leave out the other arguments.')
@@ -72,9 +75,14 @@ export function readFlags(args: string[]): Flags {
   if (values.oral && values['on-cluster']) {
     throw new UsageError('--oral runs on this machine. Grade with --on-cluster first, and then run --oral without it.')
   }
-  for (const option of ['namespace', 'node-selector'] as const) {
+  for (const option of ['namespace', 'node-selector', 'kubeconfig', 'image', 'workers'] as const) {
     if (values[option] && !values['on-cluster']) throw new UsageError(`--${option} needs --on-cluster`)
   }
+  if (values.trust && values['on-cluster']) {
+    throw new UsageError('--on-cluster always runs the code in pods. Leave out --trust.')
+  }
+  const empty = Object.entries(parsed.values).find(([, value]) => value === '')
+  if (empty) throw new UsageError(`--${empty[0]} is empty. Give it a value, or leave it out.`)
   return values
 }
 

@@ -19,16 +19,12 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(place, { recursive: true, force: true }))
 
-it("gets the README's table and question, also without a sandbox", { timeout: 600_000 }, async () => {
-  const [, file = '', flag = ''] = /npm run checker -- (\S+) (\S+)/.exec(
-    writeSampleClass(repositoryRoot, place, false),
-  )!
-  expect(flag).toBe('--trust')
-  expect(readFileSync(join(place, file), 'utf8')).not.toContain('trust')
+it("gets the README's table and question", { timeout: 600_000 }, async () => {
+  const [, file = ''] = /npm run checker -- (\S+)\n/.exec(writeSampleClass(repositoryRoot, place))!
 
   const roster = readFileSync(inSample('roster.csv'), 'utf8')
   writeFileSync(inSample('roster.csv'), `\`\`\`csv\n${roster.replace("O'Neil", 'O’Neil')}\`\`\`\n`)
-  const { stdout, stderr, exitCode } = await runCommand(['checker', join(place, file), flag], repositoryRoot)
+  const { stdout, stderr, exitCode } = await runCommand(['checker', join(place, file), '--trust'], repositoryRoot)
 
   expect(stdout).toMatch(/Ann Lee +30 of 30.*Bob Ray +20 of 30.*Finn O’Neil +\? of 30.*at home.*Gita Rao +10 of 30/s)
   expect(readFileSync(inSample('results/4712.txt'), 'utf8')).toContain('resources may be used up to the last millicore')
@@ -40,20 +36,20 @@ it("gets the README's table and question, also without a sandbox", { timeout: 60
   expect(page).not.toContain('class.html')
 })
 
-it('overwrites nothing, and asks for trust only in code that it has just written', () => {
-  expect(writeSampleClass(repositoryRoot, place, true)).not.toContain('--trust')
+it('overwrites nothing', () => {
+  writeSampleClass(repositoryRoot, place)
   writeFileSync(inSample('roster.csv'), 'Mine')
   const before = readFiles(place)
-  expect(writeSampleClass(repositoryRoot, place, false)).toMatch(/exists already.*week-1\.yaml\n/s)
+  expect(writeSampleClass(repositoryRoot, place)).toMatch(/exists already.*week-1\.yaml\n/s)
   expect(readFiles(place)).toEqual(before)
 })
 
 it("leaves a teacher's own folder of that name alone", () => {
   mkdirSync(inSample('mine'), { recursive: true })
-  expect(() => writeSampleClass(repositoryRoot, place, true)).toThrow('has other files in it')
+  expect(() => writeSampleClass(repositoryRoot, place)).toThrow('has other files in it')
 })
 
 it('uses an empty folder of that name', () => {
   mkdirSync(inSample(''), { recursive: true })
-  expect(writeSampleClass(repositoryRoot, place, true)).toContain('now has a class of 5 students')
+  expect(writeSampleClass(repositoryRoot, place)).toContain('now has a class of 5 students')
 })

@@ -64,7 +64,7 @@ steps: 3.1-3.3
  *
  * @param place the folder that gets `private`
  */
-export function writeSampleClass(root: string, place: string, hasSandbox: boolean): string {
+export function writeSampleClass(root: string, place: string): string {
   const folder = join(place, SAMPLE_FOLDER)
   const assignment = `${SAMPLE_FOLDER}/${ASSIGNMENT_FILE}`
   const isNew = !existsSync(folder) || listFolder(folder).length === 0
@@ -72,28 +72,20 @@ export function writeSampleClass(root: string, place: string, hasSandbox: boolea
   else if (!existsSync(join(place, assignment))) {
     throw new UsageError(`${SAMPLE_FOLDER} has other files in it, so nothing was written. Rename that folder first.`)
   }
-  // A teacher may have added submissions since, and nobody has promised that those are harmless.
-  const trusts = !hasSandbox && isNew
   return [
     isNew
       ? `${SAMPLE_FOLDER} now has a class of ${STUDENTS.length} students: a roster, their submissions, and an assignment's file.`
       : `${SAMPLE_FOLDER} exists already, so nothing was written. For a new sample, delete that folder.`,
     'Grade it with this command, which takes about a minute:',
     '',
-    `  npm run checker -- ${assignment}${trusts ? ' --trust' : ''}`,
+    `  npm run checker -- ${assignment}`,
     '',
-    ...(trusts
-      ? [
-          "This machine has no sandbox, so --trust runs the code as your user. That is safe here, because the sample's code",
-          'is ours. Before you grade real submissions, see "Sandboxes" in docs/grading-reference.md.',
-        ]
-      : []),
     `Then open ${SAMPLE_FOLDER}/results/class.html, which links to each student's report.`,
     'It will also point out similar code, because all these submissions are made from our solution.',
   ].join('\n')
 }
 
-function sampleFiles(root: string): Map<string, string> {
+export function sampleFiles(root: string): Map<string, string> {
   const roster = ['id,name', ...STUDENTS.map(({ id, name }) => `${id},${name}`), ''].join('\n')
   const files = new Map([
     [ASSIGNMENT_FILE, ASSIGNMENT],

@@ -24,6 +24,7 @@ import { decisionsFile, type Flags } from './flags.ts'
 
 const LAB_SECONDS = 120
 const REPLAY_SECONDS = 300
+const WORKERS = '10'
 const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus', 'seed'] as const
 
 export interface Task {
@@ -62,7 +63,7 @@ export async function readTask(values: Flags, grader: Grader | undefined): Promi
   const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
   if (!(seconds > 0))
     throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
-  const workers = wholeNumber('--workers', values.workers, 1)
+  const workers = wholeNumber('--workers', values.workers ?? WORKERS, 1)
   const seed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 0)
   const asked = splitWords([...values.lab, ...values.step])
   const hidden = values.hidden && resolve(values.hidden)

@@ -61,6 +61,8 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
     remarks,
     missing,
     replacesOthers,
+    isWhole: values.inFile.includes('submissions'),
+    inputs: [values.roster, values.gradebook].flatMap((path) => (path ? resolve(path) : [])),
   }
   sentences.push(...writeReports(out, reported, run.isolation, reports))
   task.reuse?.remember()
