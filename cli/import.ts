@@ -38,7 +38,9 @@ export async function main(args: string[]): Promise<number> {
   if (positionals.length !== 1) throw new UsageError('Name one download: npm run import my-labs.zip')
   const stubs = readStubs()
   const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
-  const { texts, record, passes, skipped } = await readFiles(filesAt(positionals[0]!, known), known, [])
+  const { texts, record, passes, skipped } = await readFiles(filesAt(positionals[0]!, known), known, [], (bytes) =>
+    toEditable(Buffer.from(bytes)),
+  )
 
   const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
   const { taken, refused, notes } = values.replace

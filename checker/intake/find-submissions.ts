@@ -331,5 +331,7 @@ function orFalse(ask: () => boolean): boolean {
 /** From the folder with the labs, or its parent folder. */
 function readOwnId(folder: string): string | undefined {
   const text = readNote(join(folder, 'student.txt')) ?? readNote(join(dirname(folder), 'student.txt'))
-  return text?.slice(0, 200).split('\n')[0]?.trim() || undefined
+  const name = text?.slice(0, 200).split('\n')[0]?.trim()
+  // A name in an unknown encoding would be garbled, so the submission counts as one without a name.
+  return name && !/[\0\ufffd]/.test(name) ? name : undefined
 }

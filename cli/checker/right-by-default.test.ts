@@ -186,6 +186,30 @@ describe("a roster of the teacher's own", () => {
   })
 })
 
+it('asks before a stored grade falls because the tests of its step have become stricter', async () => {
+  await grade(`${WEEK}gradebook: class.csv`)
+  const failingCode = new Map([['03-scheduler', new Map([['queue.ts', '// wrong']])]])
+  const stricter: typeof STAND_INS = {
+    ...STAND_INS,
+    kit: 'with a stricter test',
+    judgeSubmission: (_, ...rest) => STAND_INS.judgeSubmission({ labs: failingCode }, ...rest),
+  }
+  await main([at('week.yaml'), '--trust'], stricter)
+  expect(points()).toEqual({ 4711: '', 4712: '' })
+  expect(read('results/gradebook.csv')).not.toMatch(/,0$/m)
+  expect(printed).toContain('The same code gets fewer points with this version of the kit')
+
+  put({ 'week.yaml': `${read('week.yaml')}\n${/accept: .*/.exec(printed)![0]}` })
+  await main([at('week.yaml'), '--trust'], stricter)
+  expect(points()).toEqual({ 4711: '0', 4712: '0' })
+})
+
+it('takes no garbled name from student.txt', async () => {
+  put({ [`my-labs/${FILE}`]: RIGHT, 'my-labs/student.txt': Buffer.from('Jürg Maier', 'latin1') })
+  await grade('submissions: [my-labs]\nsteps: 3.1')
+  expect(read('results/grades.csv')).not.toContain('Maier')
+})
+
 it("names a class's only student after their own folder", async () => {
   rmSync(at('week/4712'), { recursive: true })
   await grade(WEEK)

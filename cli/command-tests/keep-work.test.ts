@@ -66,6 +66,13 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(readFileSync(join(root, file)).includes(comment)).toBe(true)
   })
 
+  it('imports a file with bytes that are not UTF-8 as it is', async () => {
+    const helper = Buffer.from('// Größe\nexport const size = 1\n', 'latin1')
+    writeFiles(join(root, 'older', SRC), [['size.ts', helper]])
+    await runCommand(['import', join(root, 'older')], root)
+    expect(readFileSync(join(root, SRC, 'size.ts'))).toEqual(helper)
+  })
+
   it('keeps an exported helper when its step is reset, because other steps may use it', async () => {
     const file = 'labs/03-scheduler/src/cache.ts'
     const parts = unwrittenParts(read(file))
@@ -75,9 +82,12 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(read(file)).toContain('export function myHelper')
   })
 
-  it.each([`labs/${LAB}/lab.yaml`, 'checker/judge/judge.ts'])('is graded again after a change of %s', (path) => {
-    const before = hashKit(root)
-    appendFileSync(join(root, path), '\n')
-    expect(hashKit(root)).not.toBe(before)
-  })
+  it.each([`labs/${LAB}/lab.yaml`, `labs/${LAB}/tests/small/world.ts`, 'checker/judge/judge.ts'])(
+    'is graded again after a change of %s',
+    (path) => {
+      const before = hashKit(root)
+      appendFileSync(join(root, path), '\n')
+      expect(hashKit(root)).not.toBe(before)
+    },
+  )
 })

@@ -7,7 +7,7 @@ import { apiVersionOf, type Resource, resourcePath, resources } from '#kit/api/r
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
-import { decodeText } from '#kit/decode-text.ts'
+import { decodeValidText } from '#kit/valid-text.ts'
 import { readManifest } from '#simulation/read-manifest.ts'
 import { OUR_SHOP_MANIFEST, SHOP, SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 
@@ -66,7 +66,7 @@ export async function createShop(client: ApiClient, { objects }: ShopManifest): 
 
 function objectsOf(root: string, file: string): ApiObject[] {
   try {
-    return readManifest(decodeText(readFileSync(join(root, file))), file)
+    return readManifest(decodeValidText(readFileSync(join(root, file)), file), file)
   } catch (error) {
     throw wrongManifest(describeError(error))
   }

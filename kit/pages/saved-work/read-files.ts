@@ -35,11 +35,13 @@ const PLAIN_NAME = /^[\p{L}\p{N}_][\p{L}\p{M}\p{N}_ .()+-]{0,99}$/u
 /**
  * @param known the paths of all labs
  * @param preferred the paths that a bare name means, if several labs have a file of this name
+ * @param decode for a caller that writes the texts to files, and so can keep the bytes that are not Unicode
  */
 export async function readFiles(
   files: readonly File[],
   known: readonly string[],
   preferred: readonly string[],
+  decode: (bytes: Uint8Array) => string = decodeText,
 ): Promise<OpenedFiles> {
   const texts: Record<string, string> = {}
   let record: OpenedFiles['record']
@@ -61,7 +63,7 @@ export async function readFiles(
     if (!path || other) throw new Error('several files have this name: open it on the page of its step')
     if (bytes > MAX_FILE_BYTES) throw new Error('larger than 1 MB')
     if (path === RECORD_FILE ? record : path in texts) throw new Error('chosen twice')
-    const text = decodeText(await read())
+    const text = decode(await read())
     if (text.trim() === '' && !added) throw new Error('empty')
     if (text.includes('\0')) throw new Error('not a text file')
     if (path === RECORD_FILE) record = { lessons: parseRecord(text), name: parseName(text) }

@@ -1,7 +1,7 @@
 /** The learner's file and record in a folder of the kit, as the flow of a lesson needs them. */
 import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { decodeText } from '#kit/decode-text.ts'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { makeNote } from '../../passes/make-note.ts'
 import { keepNotes, readCode } from '../../passes/note-file.ts'
@@ -21,13 +21,13 @@ export function folderWorkplace(
 ): Workplace {
   const file = fileOf(chapter, lesson)
   const path = join(root, file)
-  const text = () => (existsSync(path) ? decodeText(readFileSync(path)).replaceAll('\r\n', '\n') : stub)
+  const text = () => (existsSync(path) ? toEditable(readFileSync(path)).replaceAll('\r\n', '\n') : stub)
   return {
     text,
     replace(next) {
       const copies = [stub, next].includes(text()) ? undefined : backupFolder(root, chapter.lab, new Date())
       if (copies) cpSync(path, join(root, copies, basename(file)))
-      writeFiles(root, [[file, next]])
+      writeFiles(root, [[file, fromEditable(next)]])
       onReplaced(copies)
     },
     notePassedStep(passed) {
