@@ -451,14 +451,6 @@
   replace: |-
     const seen = `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.type}`
 - step: "4.6"
-  name: evicts-at-once
-  mistake: Adds NoExecute together with NoSchedule.
-  file: nodes/taints.ts
-  find: |-
-    (key === NOT_READY || key === UNREACHABLE) && has(key, 'NoSchedule')
-  replace: |-
-    key === NOT_READY || key === UNREACHABLE
-- step: "4.6"
   name: evicts-everything
   mistake: Evicts although no node is ready at all.
   file: nodes/taints.ts
@@ -494,10 +486,8 @@
   name: pressure-drives-pods-out
   mistake: Gives NoExecute to every condition that has NoSchedule, so a node short of memory loses all pods.
   file: nodes/taints.ts
-  find: |-
-    (key === NOT_READY || key === UNREACHABLE) && has(
-  replace: |-
-    has(
+  find: "(key === NOT_READY || key === UNREACHABLE) && isConfirmed("
+  replace: "isConfirmed("
 - step: "4.7"
   name: name-of-any-protocol
   mistake: Finds a named port whatever its protocol.
@@ -1225,18 +1215,14 @@
   name: leaving-pods-are-not-missing
   mistake: Forgets that a pod which is being deleted is missing, too.
   file: workloads/updates.ts
-  find: |-
-    isLeaving(one) || (one.isUpdated && !one.isAvailable)
-  replace: |-
-    one.isUpdated && !one.isAvailable
+  find: "isLeaving(one) || !one.isAvailable"
+  replace: "!one.isAvailable"
 - step: "4.15"
   name: new-pods-count-as-available
   mistake: Deletes the next old pod before the new one works.
   file: workloads/updates.ts
-  find: |-
-    isLeaving(one) || (one.isUpdated && !one.isAvailable)
-  replace: |-
-    isLeaving(one)
+  find: "isLeaving(one) || !one.isAvailable"
+  replace: "isLeaving(one) || (!one.isUpdated && !one.isAvailable)"
 - step: "4.16"
   name: rounds-down
   mistake: Rounds to the nearest number, so the pods stay too busy.
@@ -1486,8 +1472,8 @@
   name: updated-daemons-never-leave
   mistake: Does not count an updated pod that is being deleted as missing.
   file: workloads/updates.ts
-  find: "isLeaving(one) || (one.isUpdated && !one.isAvailable)"
-  replace: "one.isUpdated ? !one.isAvailable : isLeaving(one)"
+  find: "isLeaving(one) || !one.isAvailable"
+  replace: "(isLeaving(one) && !one.isUpdated) || !one.isAvailable"
 - step: "4.3"
   name: deletes-among-all-pods
   mistake: Chooses the pods to delete among all active pods of the namespace, not among the claimed ones.
@@ -1999,12 +1985,24 @@
   file: deployment/status.ts
   find: " && availableReplicas === wanted)"
   replace: ")"
+- step: "4.5"
+  name: moves-pods-without-a-change
+  mistake: Gives a ReplicaSet its share although nothing of the total change is left.
+  file: deployment/proportions.ts
+  find: "left === 0 ? 0 : "
+  replace: ""
+- step: "4.5"
+  name: size-below-zero
+  mistake: Takes the whole remainder from the largest ReplicaSet, even if it has fewer replicas.
+  file: deployment/proportions.ts
+  find: "Math.max(0, largest[1] + left)"
+  replace: "largest[1] + left"
 - step: "4.6"
   name: not-ready-never-evicts
   mistake: Adds NoExecute only to unreachable nodes.
   file: nodes/taints.ts
-  find: "(key === NOT_READY || key === UNREACHABLE) && has"
-  replace: "key === UNREACHABLE && has"
+  find: "(key === NOT_READY || key === UNREACHABLE) && isConfirmed"
+  replace: "key === UNREACHABLE && isConfirmed"
 - step: "4.6"
   name: one-endless-toleration-is-enough
   mistake: Stops looking at taints after one that is tolerated for ever.
@@ -2032,6 +2030,18 @@
   file: garbage/collect.ts
   find: "dependents.some(blocks)"
   replace: "dependents.slice(0, 1).some(blocks)"
+- step: "4.8"
+  name: overrides-the-finalizer-orphan
+  mistake: Deletes an object with the finalizer orphan in the Background, so its protected dependents are deleted, too.
+  file: garbage/collect.ts
+  find: "deletion(item, 'Orphan')"
+  replace: "deletion(item, 'Background')"
+- step: "4.8"
+  name: overrides-the-finalizer-foreground
+  mistake: Deletes an object with the finalizer foregroundDeletion in the Background.
+  file: garbage/collect.ts
+  find: "finalizers.includes(FOREGROUND) ? 'Foreground' : 'Background'"
+  replace: "'Background'"
 - step: "4.9"
   name: writes-without-the-subresource
   mistake: Updates the Service itself, which ignores the status.
@@ -2044,6 +2054,12 @@
   file: workloads/daemon-set.ts
   find: "mayStart && here.length === 0"
   replace: "(mayStart || !mayStart) && here.length === 0"
+- step: "4.13"
+  name: keeps-a-waiting-pod
+  mistake: Deletes a running pod in favour of an older one that is not bound yet.
+  file: workloads/daemon-set.ts
+  find: "oldestFirst.find((pod) => pod.spec?.nodeName) ?? oldestFirst[0]"
+  replace: "oldestFirst[0]"
 - step: "4.14"
   name: any-prefix-of-that-length
   mistake: Cuts off the name of the StatefulSet without comparing it.
@@ -2056,6 +2072,12 @@
   file: workloads/updates.ts
   find: "!one.isUpdated && !isLeaving(one)"
   replace: "!one.isUpdated"
+- step: "4.15"
+  name: broken-old-pods-cost-nothing
+  mistake: Does not count broken old pods against maxUnavailable, so each bad update takes one more working pod.
+  file: workloads/updates.ts
+  find: "isLeaving(one) || !one.isAvailable"
+  replace: "isLeaving(one) || (one.isUpdated && !one.isAvailable)"
 - step: "4.17"
   name: reserved-for-the-whole-namespace
   mistake: Takes a volume that is reserved for another claim of the namespace.
@@ -2188,12 +2210,6 @@
   file: workloads/stateful-set.ts
   find: "...selector?.matchLabels }"
   replace: "...selector?.matchLabels, ...set.spec?.template.metadata?.labels }"
-- step: "4.14"
-  name: waits-only-for-the-highest
-  mistake: Deletes the highest surplus pod while a lower one is still stopping.
-  file: workloads/stateful-set.ts
-  find: "!surplus.some(isLeaving)"
-  replace: "!isLeaving(highest)"
 - step: "4.16"
   name: tolerance-of-the-mean
   hint: proposedReplicas
@@ -2227,6 +2243,30 @@
   file: volumes/binding.ts
   find: "claimRef.uid === claim?.metadata.uid) return undefined"
   replace: "(claimRef.uid === claim?.metadata.uid && !claim.metadata.deletionTimestamp)) return undefined"
+- step: "4.17"
+  name: reserved-volume-with-any-modes
+  mistake: Takes a reserved volume that lacks the modes of the claim.
+  file: volumes/binding.ts
+  find: " && hasModes(volume, claim)"
+  replace: ""
+- step: "4.17"
+  name: reserved-volume-needs-labels
+  mistake: Demands the labels of the selector from a reserved volume.
+  file: volumes/binding.ts
+  find: "hasModes(volume, claim)"
+  replace: "offers(volume, claim)"
+- step: "4.17"
+  name: new-volume-without-a-name
+  mistake: Gives an empty volume to a claim that was bound, but has lost its volumeName.
+  file: volumes/binding.ts
+  find: "if (wasBound && !volumeName) return { phase: 'Lost' }"
+  replace: ""
+- step: "4.17"
+  name: bound-without-the-annotation
+  mistake: Calls a claim Bound that names its volume but lacks the annotation, so a later loss goes unnoticed.
+  file: volumes/binding.ts
+  find: "return wasBound ? { phase: 'Bound'"
+  replace: "return volumeName ? { phase: 'Bound'"
 - step: "4.2"
   name: take-keeps-the-key
   mistake: Reads the first key of the queue, and does not remove it.
@@ -2313,6 +2353,12 @@
   file: rate-limiter.ts
   find: "this.#bucket.reserveMs(nowMs)"
   replace: "Math.min(this.#bucket.reserveMs(nowMs), LONGEST_DELAY_MS)"
+- step: "4.2"
+  name: no-delay-for-a-waiting-key
+  mistake: Drops the delay of a key that is waiting already, so the later reconcile never happens.
+  file: workqueue.ts
+  find: "const dueMs = nowMs + delayMs"
+  replace: "if (this.#dirty.has(key)) return\n    const dueMs = nowMs + delayMs"
 - step: "4.3"
   name: no-requeue-without-a-status
   mistake: Does not ask to be called again if the status is right already.
@@ -2481,6 +2527,12 @@
   file: replicaset/reconcile.ts
   find: "claim(owner, podSelector(owner),"
   replace: "claim(owner, { matchLabels: owner.spec?.template?.metadata?.labels },"
+- step: "4.3"
+  name: patches-the-wrong-resource
+  mistake: Sends the patches for pods to the resource of their owner.
+  file: replicaset/reconcile.ts
+  find: "claimPatches('pods',"
+  replace: "claimPatches(resource,"
 - step: "4.6"
   name: spares-a-cordoned-node
   mistake: Evicts no pods from a node that has a second problem.
@@ -2554,12 +2606,6 @@
   find: "!isOurs(taint) ||"
   replace: "!(isOurs(taint) || (taint.effect === 'NoExecute' && taint.key.startsWith('node.'))) ||"
 - step: "4.6"
-  name: one-problem-continues-the-other
-  mistake: Evicts at once when not-ready replaces unreachable.
-  file: nodes/taints.ts
-  find: "has(key, 'NoSchedule')"
-  replace: "(has(NOT_READY, 'NoSchedule') || has(UNREACHABLE, 'NoSchedule'))"
-- step: "4.6"
   name: eviction-goes-on
   mistake: Keeps an existing NoExecute taint although no node is ready.
   file: nodes/taints.ts
@@ -2567,7 +2613,7 @@
   replace: "noneReady ? current.filter(({ key, effect }) => effect === 'NoExecute' && evicting.includes(key)) :"
 - step: "4.6"
   name: renews-time-added
-  mistake: Each write gives our taints a new time, so pods stay longer.
+  mistake: Each write gives our taints a new time.
   file: nodes/taints.ts
   find: "[...kept,"
   replace: "[...kept.map((taint) => (isOurs(taint) ? { ...taint, timeAdded } : taint)),"
@@ -2609,25 +2655,25 @@
   replace: "!candidate.key || candidate.key === taint.key"
 - step: "4.6"
   name: negative-seconds-count
-  mistake: A negative toleration ends before the taint was added.
+  mistake: A negative toleration ends before seenMs.
   file: nodes/eviction.ts
   find: "Math.max(0, toleration.tolerationSeconds)"
   replace: "toleration.tolerationSeconds"
-- step: "4.6"
-  name: counts-from-seen
-  mistake: Ignores timeAdded, so each restart of the controller gives pods more time.
-  file: nodes/eviction.ts
-  find: "Date.parse(taint.timeAdded)"
-  replace: "seenMs"
-- step: "4.6"
-  name: no-time-added-is-long-ago
-  mistake: A taint without timeAdded evicts at once.
-  file: nodes/eviction.ts
-  find: "timeAdded) : seenMs"
-  replace: "timeAdded) : 0"
 - step: "4.6"
   name: toleration-without-key-never-ends
   mistake: Ignores the seconds of a toleration for all taints.
   file: nodes/eviction.ts
   find: "=== undefined) continue"
   replace: "=== undefined || !toleration.key) continue"
+- step: "4.6"
+  name: eviction-starts-over
+  mistake: Treats a change between not-ready and unreachable as a new problem, so a flapping node keeps its pods.
+  file: nodes/taints.ts
+  find: "isEvicting || has(key, 'NoSchedule')"
+  replace: "has(key, 'NoSchedule')"
+- step: "4.6"
+  name: counts-from-time-added
+  mistake: Counts a toleration from timeAdded, so each new pod on a node with an old taint is evicted at once.
+  file: nodes/eviction.ts
+  find: "times.push(seenMs +"
+  replace: "times.push((taint.timeAdded ? Date.parse(taint.timeAdded) : seenMs) +"

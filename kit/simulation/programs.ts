@@ -6,7 +6,7 @@
 import type { Program } from '#cluster/components/component-list.ts'
 import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import { startCloudControllerManager } from '#controllers/given/cloud-controller-manager.ts'
-import { startControllerManager } from '#controllers/given/controller-manager.ts'
+import { type ControllerManagerOptions, startControllerManager } from '#controllers/given/controller-manager.ts'
 import { runAsLeader } from '#controllers/given/leader-election/elector.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -61,21 +61,24 @@ export const CLIENT_PROGRAMS: Readonly<
 > = {
   'kube-scheduler': schedulerWith(DEFAULT_PROFILE),
 
-  'kube-controller-manager': (context) =>
-    startControllerManager({
-      ...candidate(context),
-      nodeRanges: { clusterCidr: POD_CIDR, maskSize: 24 },
-      rootCertificateAuthority: 'A simulated cluster has no certificates.\n',
-      signToken: UNSIGNED_TOKENS.sign,
-      localVolumeDirectory: '/volumes',
-      removeFolder: async () => {},
-    }),
+  'kube-controller-manager': (context) => startControllerManager(controllerManagerOptions(context)),
 
   'cloud-controller-manager': (context) => startCloudControllerManager(candidate(context)),
 
   kubelet: (context) => startKubelet(kubeletOptions(context)),
 
   'kube-proxy': (context) => startKubeProxy(proxyOptions(context)),
+}
+
+export function controllerManagerOptions(context: ComponentContext): ControllerManagerOptions {
+  return {
+    ...candidate(context),
+    nodeRanges: { clusterCidr: POD_CIDR, maskSize: 24 },
+    rootCertificateAuthority: 'A simulated cluster has no certificates.\n',
+    signToken: UNSIGNED_TOKENS.sign,
+    localVolumeDirectory: '/volumes',
+    removeFolder: async () => {},
+  }
 }
 
 export function kubeletOptions({ client, clock, log, node }: ComponentContext): KubeletOptions {

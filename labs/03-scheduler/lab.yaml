@@ -378,7 +378,7 @@ steps:
           preferred term of one of the two pods that selects the other one, with `-weight` for anti-affinity. Add
           `REQUIRED_TERM_WEIGHT` for each required affinity term of the running pod that selects the new one. Return
           undefined if `weights` is empty. The sum of a feasible node is `countInDomain` over all keys. Its score is
-          `Math.floor((100 * (sum - lowest)) / (highest - lowest))`, or 0 if all sums are equal.
+          `Math.floor(100 * ((sum - lowest) / (highest - lowest)))`, or 0 if all sums are equal.
   - id: "3.9"
     title: Pod topology spread constraints
     points: 10

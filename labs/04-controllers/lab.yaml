@@ -253,6 +253,10 @@ steps:
     files: [deployment/fenceposts.ts, deployment/rolling-update.ts, deployment/proportions.ts, deployment/history.ts, deployment/status.ts]
     size: { functions: 4, lines: 52 }
     tests: [tests/step-5-rolling-update.test.ts, tests/scenarios-step-5-deployment.test.ts]
+    changed:
+      2.0.0: >-
+        `proportionalSizes` must now leave a ReplicaSet as it is when nothing of the total change is left, and never
+        return a size below 0.
     hints:
       resolveFenceposts:
         plan: >-
@@ -291,16 +295,20 @@ steps:
           The first one also gets the rest.
         recipe: >-
           change = new total - totalReplicas(active). Take `oldestFirst(active)`, reverse it if change > 0, and sort it
-          by size, the largest first. For each one: share = Math.round(size * new total / former total) - size. It is
-          given min(share, left) if the total grows, and otherwise max(share, left); left begins as change. At the end,
-          add what is left to the first one, but do not go below 0.
+          by size, the largest first. left begins as change. For each one: share = Math.round(size * new total / former
+          total) - size, or 0 if left is 0. It is given min(share, left) if the total grows, and otherwise max(share,
+          left). At the end, add what is left to the first one, but do not go below 0.
   - id: "4.6"
     title: Node heartbeats and taint-based eviction
     points: 15
     hours: 3
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
-    size: { functions: 3, lines: 31 }
+    size: { functions: 3, lines: 32 }
     tests: [tests/step-6-nodes.test.ts, tests/scenarios-step-6-nodes.test.ts]
+    changed:
+      2.0.0: >-
+        A toleration now counts from `seenMs` instead of the taint's `timeAdded`, and when not-ready and unreachable
+        replace each other, `wantedTaints` swaps their NoExecute taints in one check.
     hints:
       observeHeartbeat:
         question: >-
@@ -313,16 +321,18 @@ steps:
           may be missing. If it equals `before?.seen`, return `before`. Otherwise return { seen, sinceMs: nowMs }.
       wantedTaints:
         question: >-
-          What does the first check leave behind that the second check can see?
+          What does the first check leave behind that the second check can see? And which taint shows that the evictions
+          on this node have begun already?
         plan: >-
-          First list the taints that are right now: NoSchedule for each problem, and NoExecute for NOT_READY and
-          UNREACHABLE if the node has that NoSchedule taint already and `noneReady` is false. Then compare this list
-          with the taints of the node, by key and effect.
+          First list the taints that are right now: NoSchedule for each problem, and, unless `noneReady` is true,
+          NoExecute for NOT_READY or UNREACHABLE. That one is due if the node has the same key with NoSchedule already,
+          or either key with NoExecute. Then compare this list with the taints of the node, by key and effect.
         recipe: >-
-          right = NoSchedule for each of `conditionKeys`; and NoExecute for those of these keys that are NOT_READY or
-          UNREACHABLE, if the node has the key with NoSchedule already and noneReady is false. kept = the present taints
-          that are not ours, or are right by key and effect. missing = those of right that the node does not have. If
-          nothing is missing and all are kept, return undefined. Otherwise return kept, and then missing with timeAdded.
+          isEvicting = the node has NOT_READY or UNREACHABLE with NoExecute. right = NoSchedule for each of
+          `conditionKeys`; and NoExecute for those of these keys that are NOT_READY or UNREACHABLE, if noneReady is
+          false, and isEvicting is true or the node has the key with NoSchedule already. kept = the present taints that
+          are not ours, or are right by key and effect. missing = those of right that the node does not have. If nothing
+          is missing and all are kept, return undefined. Otherwise return kept, and then missing with timeAdded.
       evictionTimeMs:
         question: >-
           Each NoExecute taint has its own time at which the pod must leave: at once, later, or never. Which of these
@@ -331,8 +341,8 @@ steps:
           Each NoExecute taint gives one time, from its first matching toleration, or none. The earliest time counts.
         recipe: >-
           For each NoExecute taint, find the first toleration that `tolerates` it. If there is none, return seenMs. If
-          its tolerationSeconds is undefined, go on with the next taint. Otherwise note (Date.parse(timeAdded), or
-          seenMs) + max(0, seconds) * 1000. Return the earliest noted time, or undefined.
+          its tolerationSeconds is undefined, go on with the next taint. Otherwise note seenMs + max(0, seconds) * 1000.
+          Return the earliest noted time, or undefined.
   - id: "4.7"
     title: Endpoints and EndpointSlices
     points: 15
@@ -370,8 +380,12 @@ steps:
     hours: 3
     showsHarm: true
     files: [garbage/collect.ts, namespaces/reconcile.ts]
-    size: { functions: 4, lines: 29 }
+    size: { functions: 4, lines: 32 }
     tests: [tests/step-8-garbage.test.ts, tests/scenarios-step-8-garbage.test.ts]
+    changed:
+      2.0.0: >-
+        `collect` now deletes an object that has the finalizer `orphan` or `foregroundDeletion` with the policy of that
+        finalizer.
     hints:
       collect:
         question: >-
@@ -379,11 +393,13 @@ steps:
           owner has lost nobody.
         plan: >-
           An owner counts only while it is present. If all are, do nothing. If some are, forget the others. If none is,
-          delete the object: in the Foreground if an owner is waiting and the object has dependents itself.
+          delete the object: in the Foreground if an owner is waiting and the object has dependents itself, and
+          otherwise with the policy that its own finalizers ask for.
         recipe: >-
           leaving = the owners that are not present. If there is none, return []. If some other owner is present, return
-          [forgetOwners(item, the uids of leaving)]. Otherwise return [deletion(item, policy)], with 'Foreground' if an
-          owner is waiting and the item has dependents, and 'Background' if not.
+          [forgetOwners(item, the uids of leaving)]. Otherwise return [deletion(item, policy)]. The policy is
+          'Foreground' if an owner is waiting and the item has dependents. If not, it is 'Orphan' if the item's
+          finalizers have ORPHAN, 'Foreground' if they have FOREGROUND, and otherwise 'Background'.
       awaitDependents:
         question: >-
           A dependent may have several owner references. Which of them says whether it blocks this owner?
@@ -539,8 +555,12 @@ steps:
     hours: 2
     star: true
     files: [workloads/daemon-set.ts]
-    size: { functions: 2, lines: 24 }
+    size: { functions: 2, lines: 25 }
     tests: [tests/step-13-daemon-set.test.ts]
+    changed:
+      2.0.0: >-
+        Of several pods on a node, `daemonPlan` now keeps one that is bound before an older one that still waits for the
+        scheduler.
     hints:
       fitsNode:
         question: >-
@@ -558,14 +578,14 @@ steps:
           Go through the nodes. For each one, collect its pods with `nodeOfPod`, also those that do not run. Which
           single pod may stay? And which pods does this walk never reach?
         plan: >-
-          For each node: create a pod if one may start and there is none at all. If pods may stay, keep the oldest that
-          has not ended and is not being deleted, and delete the others. If they may not, delete all. Also delete the
-          unbound pods whose node is gone.
+          For each node: create a pod if one may start and there is none at all. If pods may stay, keep one that has not
+          ended and is not being deleted: the oldest bound one, or else the oldest. Delete the others. If pods may not
+          stay, delete all. Also delete the unbound pods whose node is gone.
         recipe: >-
           For each node: if mayStart and it has no pod at all, create one. living = its pods that are neither finished
-          nor being deleted. If mayStay, all but the oldest living pod are unwanted; otherwise all are. Pods without
-          spec.nodeName whose `nodeOfPod` is not among the nodes are unwanted, too. Delete the unwanted pods that have
-          no deletionTimestamp.
+          nor being deleted, the oldest first. The one to keep is the first with a spec.nodeName, or else the first. If
+          mayStay, all other pods are unwanted; otherwise all are. Pods without spec.nodeName whose `nodeOfPod` is not
+          among the nodes are unwanted, too. Delete the unwanted pods that have no deletionTimestamp.
   - id: "4.14"
     title: StatefulSet
     points: 15
@@ -603,17 +623,21 @@ steps:
     files: [workloads/updates.ts]
     size: { functions: 2, lines: 16 }
     tests: [tests/step-15-updates.test.ts]
+    changed:
+      2.0.0: >-
+        Old pods of a DaemonSet that are not available now count against `maxUnavailable`, although they are still all
+        replaced.
     hints:
       daemonPodsToReplace:
         question: >-
-          Divide the pods into three groups: missing already, old and broken, old and healthy. Which group uses up the
-          budget, and which one needs it?
+          Divide the pods into three groups: being deleted, not available, and working. Which groups use up the budget,
+          and which pods need it?
         plan: >-
-          Pods that are being deleted, and updated pods that are not available, have used a part of `maxUnavailable`.
-          The rest is for old pods that work. Old pods that are broken all go, at no cost.
+          All pods that are being deleted or are not available have used a part of `maxUnavailable`. The rest is for old
+          pods that work. Old pods that are broken all go, even if nothing is left.
         recipe: >-
-          missing = the pods that are being deleted, or are updated and not available. Of the old pods that are not
-          being deleted, return all that are not available, and max(0, maxUnavailable - missing) of the others.
+          missing = the pods that are being deleted, or are not available. Of the old pods that are not being deleted,
+          return all that are not available, and max(0, maxUnavailable - missing) of the others.
       nextToReplace:
         question: >-
           The members come in any order. Walk from the highest ordinal down: what must be true of a pod so that you may
@@ -661,8 +685,13 @@ steps:
     hours: 2.5
     star: true
     files: [volumes/binding.ts]
-    size: { functions: 4, lines: 26 }
+    size: { functions: 4, lines: 27 }
     tests: [tests/step-17-volumes.test.ts]
+    changed:
+      2.0.0: >-
+        A reserved volume must now have the claim's modes (`hasModes`), and the annotation `BIND_COMPLETED` alone says
+        that a claim was bound: a claim without it still needs the write `volumeName`, and one with it but without a
+        `volumeName` is Lost.
     hints:
       isReservedFor:
         question: >-
@@ -677,24 +706,25 @@ steps:
         question: >-
           Which demands hold for every volume, and which ones only for a volume that nobody has reserved?
         plan: >-
-          First leave out the volumes that no claim of this size can have. Then look for a reserved one, and only then
-          for the smallest free one.
+          First leave out the volumes that no claim of this size can have. Then look for a reserved one with the right
+          modes, and only then for the smallest free one.
         recipe: >-
           Leave out the volumes that are too small (`memoryBytes` of both sizes) or are being deleted. Return the first
-          reserved one, if there is one. Otherwise keep those without a claimRef that are Available, have the same class
-          (?? '' on both sides), and for which `offers` is true. Return the smallest.
+          reserved one for which `hasModes` is true, if there is one. Otherwise keep those without a claimRef that are
+          Available, have the same class (?? '' on both sides), and for which `offers` is true. Return the smallest.
       bindingStep:
         question: >-
           Only the two references count. Which volume does the claim name? Which claim does the claimRef name, and does
           it have a uid? With these answers, each state has exactly one next step.
         plan: >-
-          Find the volume. If it is missing or another's, the claim is Pending or Lost. If its claimRef lacks the uid,
-          write that. If the claim was not bound yet, write its volumeName. Otherwise it is Bound.
+          A claim that was bound, and names no volume, is Lost. For any other, find the volume. If it is missing or
+          another's, the claim is Pending or Lost. If its claimRef lacks the uid, write that. If the claim was not bound
+          yet, write its volumeName. Otherwise it is Bound.
         recipe: >-
-          wasBound = the claim has a volumeName and the annotation. volume = the named one, or without a name
-          `bestVolume`. If there is none, or it has a claimRef and is not reserved for this claim, the phase is Lost if
-          wasBound, and otherwise Pending. If there is no claimRef with a uid, write 'claimRef'. Otherwise the phase is
-          Bound if wasBound; if not, write 'volumeName'.
+          wasBound = the claim has the annotation. If it was bound and has no volumeName, the phase is Lost. volume =
+          the named one, or without a name `bestVolume`. If there is none, or it has a claimRef and is not reserved for
+          this claim, the phase is Lost if wasBound, and otherwise Pending. If there is no claimRef with a uid, write
+          'claimRef'. Otherwise the phase is Bound if wasBound; if not, write 'volumeName'.
       afterRelease:
         plan: >-
           The claim is gone if no claim has the uid of the claimRef. Only then does the policy matter.

@@ -67,7 +67,7 @@ export class SchedulingQueue {
    * - Each write of a pod, by its user or by the scheduler, causes another event. The pod's next attempt must see the
    *   newest version. But the pod does not start over: a pod that is patched every second keeps its turn, its attempts
    *   and its back-off.
-   * - A user may repair an unschedulable pod, for example by asking for another kind of node. Such a pod stops waiting
+   * - A user may repair an unschedulable pod, for example by adding a toleration or a label. Such a pod stops waiting
    *   for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
    *   must not lead to the next attempt.
    *

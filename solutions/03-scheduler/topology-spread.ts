@@ -8,7 +8,7 @@
  */
 import type { TopologySpreadConstraint } from 'kubernetes-types/core/v1.js'
 import type { Pod } from '#kit/api/objects.ts'
-import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { isEmptySelector, matchesLabelSelector } from '#kit/api/selectors.ts'
 import type { NodeInfo } from '#kit/contracts/scheduling.ts'
 import { matchesNodeRequirements } from './node-selector.ts'
 import { domainOf } from './pod-affinity-terms.ts'
@@ -44,11 +44,12 @@ export function countsNode(constraint: TopologySpreadConstraint, pod: Pod, { nod
 
 /**
  * The number of pods on the node that the constraint counts: pods in the namespace of the new pod whose labels match
- * `labelSelector`. Pods that are being deleted do not count.
+ * `labelSelector`. Pods that are being deleted do not count. Unlike elsewhere, an empty selector matches no pod.
  *
  * @written 3.9 Count the matching pods on a node
  */
 export function countSelected(constraint: TopologySpreadConstraint, pod: Pod, node: NodeInfo): number {
+  if (!constraint.labelSelector || isEmptySelector(constraint.labelSelector)) return 0
   return node.pods.filter(
     ({ metadata }) =>
       metadata?.namespace === pod.metadata?.namespace &&

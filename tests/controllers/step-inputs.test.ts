@@ -2,27 +2,17 @@
 import { describe, expect, it, vi } from 'vitest'
 import { scalingStep } from '#controllers/deployment/proportions.ts'
 import { recreateStep } from '#controllers/deployment/recreate.ts'
-import { MAX_REPLICAS, REVISION, revisionAnnotations } from '#controllers/deployment/revisions.ts'
+import { MAX_REPLICAS } from '#controllers/deployment/revisions.ts'
 import { packSlices } from '#controllers/endpoints/pack.ts'
 import { endpointPorts } from '#controllers/endpoints/pod-endpoint.ts'
 import { endpointSubsets } from '#controllers/endpoints/subsets.ts'
 import { reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
-import { reconcileCronJob } from '#controllers/given/cron-job/reconcile.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/endpoints/reconcile.ts'
 import { createReconcileLoop } from '#controllers/given/framework/control-loop.ts'
 import { stabilized } from '#controllers/workloads/autoscaler.ts'
-import { latestDue } from '#controllers/workloads/cron-job.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
-import type {
-  CronJob,
-  Deployment,
-  EndpointSlice,
-  HorizontalPodAutoscaler,
-  Pod,
-  ReplicaSet,
-  Stored,
-} from '#kit/api/objects.ts'
+import type { Deployment, EndpointSlice, HorizontalPodAutoscaler, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import {
@@ -38,12 +28,10 @@ import {
 
 vi.mock('#controllers/deployment/proportions.ts', { spy: true })
 vi.mock('#controllers/deployment/recreate.ts', { spy: true })
-vi.mock('#controllers/deployment/revisions.ts', { spy: true })
 vi.mock('#controllers/endpoints/pack.ts', { spy: true })
 vi.mock('#controllers/endpoints/pod-endpoint.ts', { spy: true })
 vi.mock('#controllers/endpoints/subsets.ts', { spy: true })
 vi.mock('#controllers/workloads/autoscaler.ts', { spy: true })
-vi.mock('#controllers/workloads/cron-job.ts', { spy: true })
 
 describe('a Deployment', () => {
   const strategy = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
@@ -64,13 +52,6 @@ describe('a Deployment', () => {
       'object' in action && action.resource === 'replicaSets' ? [action.object as ReplicaSet] : [],
     )
   }
-
-  it('stops no old pod while the status of the new ReplicaSet counts more pods than it asks for', () => {
-    const afterShrinking = (available: number) =>
-      written(web, [owned('old', 3, 3), owned('new', 2, available, { [REVISION]: '1' })])
-    expect(afterShrinking(4)).toEqual([])
-    expect(afterShrinking(2)).toMatchObject([{ metadata: { name: 'old' }, spec: { replicas: 2 } }])
-  })
 
   it('with Recreate does not wait for an observedGeneration that a small controller may never write', () => {
     const old = owned('old', 0, 0)
@@ -94,24 +75,12 @@ describe('a Deployment', () => {
     })
   })
 
-  it('asks for no negative size, although rounding may leave the step with one', () => {
-    vi.mocked(scalingStep).mockReturnValueOnce({ scaleTo: { old: -1 } })
-    const replicaSets = [owned('old', 1, 1, { 'deployment.kubernetes.io/desired-replicas': '3' })]
-    expect(written(web, replicaSets)).toMatchObject([{ spec: { replicas: 0 } }])
-  })
-
   it('is scaled up from 0 while it is paused, but with Recreate only after its pods have ended', () => {
     const paused = (type: string) => deployment({ replicas: 4, paused: true, strategy: { type } })
     const empty = [owned('old', 0, 0)]
     expect(written(paused('RollingUpdate'), empty, [pod('a')])).toMatchObject([{ spec: { replicas: 4 } }])
     expect(written(paused('Recreate'), empty, [pod('a')])).toEqual([])
     expect(written(paused('Recreate'), empty)).toMatchObject([{ spec: { replicas: 4 } }])
-  })
-
-  it('counts a huge revision exactly, although the step may round it', () => {
-    vi.mocked(revisionAnnotations).mockReturnValueOnce({ [REVISION]: '3546343826724306000' })
-    const [created] = written(web, [owned('old', 4, 4, { [REVISION]: '3546343826724305832' })])
-    expect(created?.metadata?.annotations?.[REVISION]).toBe('3546343826724305833')
   })
 })
 
@@ -166,14 +135,4 @@ it('an autoscaler shows no proposal that is at the very edge of its window', () 
     nowMs: NOW_MS,
   })
   expect(vi.mocked(stabilized).mock.lastCall?.[1]).toEqual(proposals.slice(1))
-})
-
-it('after a long pause, a CronJob shows only the last day of its missed times', () => {
-  const spec = { schedule: '* * * * 1-5', timeZone: 'UTC', jobTemplate: {} }
-  const status = { lastScheduleTime: '2025-12-01T00:00:00Z' }
-  const cronJob = stored('CronJob', 'backup', { spec, status }) as Stored<CronJob>
-  const { actions } = reconcileCronJob({ cronJob, jobs: [], nowMs: Date.parse('2026-01-04T12:00:00Z') })
-  const fridayMs = Date.parse('2026-01-02T23:59:00Z')
-  expect(actions[0]).toMatchObject({ object: { metadata: { name: `backup-${fridayMs / 60_000}` } } })
-  expect(vi.mocked(latestDue).mock.lastCall?.[1]).toBeGreaterThanOrEqual(fridayMs - 24 * 3_600_000)
 })

@@ -7,28 +7,14 @@ import { reconcileJob } from '#controllers/given/job/reconcile.ts'
 import { startNamespaceController } from '#controllers/given/namespaces/controller.ts'
 import { startTaintEvictionController } from '#controllers/given/nodes/controllers.ts'
 import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
-import { startReplicaSetController } from '#controllers/given/replicaset/controller.ts'
 import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
-import { BIND_COMPLETED } from '#controllers/given/volumes/claims.ts'
-import { reconcileClaim } from '#controllers/given/volumes/reconcile-claim.ts'
 import { together } from '#controllers/given/writes.ts'
 import { reconcileNamespace } from '#controllers/namespaces/reconcile.ts'
 import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
 import { podsToDelete } from '#controllers/replicaset/ranking.ts'
-import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
-import { bindingStep } from '#controllers/volumes/binding.ts'
 import { cronStep } from '#controllers/workloads/cron-job.ts'
-import { podsWanted } from '#controllers/workloads/job.ts'
 import { orderedStep } from '#controllers/workloads/stateful-set.ts'
-import type {
-  CronJob,
-  Job,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-  StatefulSet,
-  Stored,
-} from '#kit/api/objects.ts'
+import type { CronJob, Job, Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
 import type { Decision, Write } from '#kit/contracts/controllers.ts'
 import {
   ago,
@@ -46,10 +32,7 @@ vi.mock('#controllers/garbage/collect.ts', { spy: true })
 vi.mock('#controllers/namespaces/reconcile.ts', { spy: true })
 vi.mock('#controllers/nodes/taints.ts', { spy: true })
 vi.mock('#controllers/replicaset/ranking.ts', { spy: true })
-vi.mock('#controllers/replicaset/reconcile.ts', { spy: true })
-vi.mock('#controllers/volumes/binding.ts', { spy: true })
 vi.mock('#controllers/workloads/cron-job.ts', { spy: true })
-vi.mock('#controllers/workloads/job.ts', { spy: true })
 vi.mock('#controllers/workloads/stateful-set.ts', { spy: true })
 
 /** From now on, the function's decisions are changed on their way to its caller. */
@@ -66,24 +49,6 @@ function changeDecisions<World>(decide: (world: World) => Decision, change: (dec
 }
 
 const allTogether = (decision: Decision): Decision => ({ ...decision, actions: together(decision.actions as Write[]) })
-
-it('a ReplicaSet adopts a pod and reports it, whichever resource its writes name', async () => {
-  changeDecisions(reconcileReplicaSet, ({ actions }) => ({
-    actions: actions.map((action) => ({ ...action, resource: 'replicationControllers' })),
-  }))
-  const cluster = await createPartialCluster({ replicas: managerOf({ replicaset: startReplicaSetController }) })
-  await cluster.run(1_000)
-  const { metadata, spec } = template()
-  const pods = '/api/v1/namespaces/default/pods'
-  const sets = '/apis/apps/v1/namespaces/default/replicasets'
-  await send(cluster, 'POST', pods, { metadata: { ...metadata, name: 'orphan' }, spec })
-  await cluster.run(1_000)
-  const selector = { matchLabels: metadata.labels }
-  await send(cluster, 'POST', sets, { metadata: { name: 'web' }, spec: { selector, template: template() } })
-  await cluster.run(1_000)
-  expect(await read(cluster, `${pods}/orphan`)).toMatchObject({ metadata: { ownerReferences: [{ name: 'web' }] } })
-  expect(await read(cluster, `${sets}/web`)).toMatchObject({ status: { replicas: 1 } })
-})
 
 it('writes that are sent together orphan a custom resource, and empty a namespace that waits for one', async () => {
   changeDecisions(reconcileGarbage, allTogether)
@@ -146,28 +111,6 @@ it('a toleration does not begin again if a taint is written with its fields in a
   expect(await read(cluster, `${pods}/web`)).not.toHaveProperty('metadata.deletionTimestamp')
   await cluster.run(15_000)
   expect(await read(cluster, `${pods}/web`)).toHaveProperty('metadata.deletionTimestamp')
-})
-
-it('a Job with more successes than completions ends, even if it wants fewer than 0 pods', () => {
-  vi.mocked(podsWanted).mockReturnValueOnce(-1)
-  const job = stored('Job', 'once', { spec: { completions: 1, template: template() }, status: { succeeded: 2 } })
-  const { actions } = reconcileJob({ job: job as Stored<Job>, pods: [], backoffMs: 0, nowMs: NOW_MS })
-  expect(JSON.stringify(actions)).toContain('CompletionsReached')
-})
-
-it('a claim and a volume that name each other get the annotation, and stay bound', () => {
-  const reference = { spec: { claimRef: { uid: 'uid-data' } }, status: { phase: 'Bound' } }
-  const volume = stored('PersistentVolume', 'disk', reference) as Stored<PersistentVolume>
-  const actionsWith = (annotations: object) => {
-    const claim = stored('PersistentVolumeClaim', 'data', { spec: { volumeName: 'disk' } }, { annotations })
-    const world = { volumes: [volume], classes: [], selectedNode: undefined }
-    return reconcileClaim({ ...world, claim: claim as Stored<PersistentVolumeClaim> })
-  }
-  const annotations = { [BIND_COMPLETED]: 'yes' }
-  vi.mocked(bindingStep).mockReturnValue({ phase: 'Bound', volume })
-  expect(actionsWith({})).toMatchObject([{ object: { metadata: { annotations } } }])
-  vi.mocked(bindingStep).mockReturnValue({ phase: 'Lost' })
-  expect(actionsWith(annotations)).toMatchObject([{ object: { status: { phase: 'Bound' } } }])
 })
 
 it('a broken surplus pod of a StatefulSet waits for a lower broken one, even if the step names a copy of it', () => {

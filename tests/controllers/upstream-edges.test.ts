@@ -3,12 +3,13 @@ import { beforeEach, expect, it } from 'vitest'
 import { resolveFenceposts } from '#controllers/deployment/fenceposts.ts'
 import { obsoleteReplicaSets } from '#controllers/deployment/history.ts'
 import { oldReplicaSetSizes } from '#controllers/deployment/rolling-update.ts'
+import { podsToDelete } from '#controllers/replicaset/ranking.ts'
 import { proposedReplicas } from '#controllers/workloads/autoscaler.ts'
 import { latestDue } from '#controllers/workloads/cron-job.ts'
 import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { type CronFields, parseSchedule } from '#kit/cron/schedule.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
-import { deployment, replicaSet } from '../../labs/04-controllers/tests/support/objects.ts'
+import { deployment, pod, replicaSet } from '../../labs/04-controllers/tests/support/objects.ts'
 
 beforeEach(() => onlyForOurSolution(4, 'one of the two answers at this edge'))
 
@@ -46,4 +47,14 @@ it('counts on no more new pods than the new ReplicaSet asks for, even if its sta
     oldReplicaSets: [replicaSet('old', 3, { status: { replicas: 3, availableReplicas: 3 } })],
   }
   expect(oldReplicaSetSizes(rollout)).toEqual({ old: 2 })
+})
+
+it('deletes the pod whose sidecar has restarted more often (compareMaxContainerRestarts)', () => {
+  const initContainers = [{ name: 'proxy', restartPolicy: 'Always' }, { name: 'prepare' }]
+  const restarted = (name: string) => {
+    const one = pod(name, { spec: { initContainers } })
+    const initContainerStatuses = [{ name, restartCount: 3, image: '', imageID: '', ready: true }]
+    return { ...one, status: { ...one.status, initContainerStatuses } }
+  }
+  expect(podsToDelete([restarted('prepare'), restarted('proxy')], 1)).toEqual([restarted('proxy')])
 })

@@ -210,7 +210,7 @@ it('an Indexed Job that shrinks keeps the pods of its first indexes', async () =
 })
 
 it('a Deployment counts its revisions exactly, even if they are very large', () => {
-  onlyForOurSolution(4, 'exact huge revisions, which given code counts')
+  onlyForOurSolution(4, 'exact huge revisions')
   const annotations = { 'deployment.kubernetes.io/revision': '3546343826724305833' }
   const metadata = { name: 'old', uid: '1', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z' }
   expect(revisionAnnotations({}, undefined, [{ metadata: { ...metadata, annotations } }])).toEqual({

@@ -7,6 +7,8 @@ import { termSelects } from '#scheduler/pod-affinity-terms.ts'
 import { selectVictims } from '#scheduler/preemption.ts'
 import { leastAllocatedScore } from '#scheduler/scores/least-allocated.ts'
 import { normalizeScores } from '#scheduler/scores/normalize.ts'
+import { podAffinityScores } from '#scheduler/scores/pod-affinity.ts'
+import { countSelected } from '#scheduler/topology-spread.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 beforeEach(() => onlyForOurSolution(3, 'the answer of kube-scheduler for this input'))
@@ -42,4 +44,21 @@ it('lets the most important pods use up a budget first', () => {
   } as unknown as PodDisruptionBudget
   const found = selectVictims(web(10), nodeWith(web(1), web(2)), [budget], (node) => fitsResources({}, node))
   expect(found?.victims).toEqual([web(2)])
+})
+
+// plugins/podtopologyspread/common.go (countPodsMatchSelector)
+it('counts no pod for a spread constraint with an empty selector', () => {
+  const constraint = { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }
+  expect(countSelected(constraint, web(1), nodeWith(web(2)))).toBe(0)
+})
+
+// plugins/interpodaffinity/scoring.go (NormalizeScore)
+it('divides first when it scales the sums of pod affinity', () => {
+  const podAffinityTerm = { labelSelector: {}, topologyKey: 'zone' }
+  const nodes = [0, 29, 100].map((weight) => {
+    const affinity = { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] } }
+    const attracting = { ...web(1), spec: { containers: [], affinity } }
+    return createNodeInfo({ metadata: { labels: { zone: `z${weight}` } } }, [attracting])
+  })
+  expect(podAffinityScores(web(2), nodes, nodes)).toEqual([0, 28, 100])
 })

@@ -11,6 +11,7 @@ const NEWER_TESTS: Readonly<Record<string, readonly string[]>> = {
     'gets no hostPort, because it may be a template',
     'with externalIPs has traffic from outside, too',
   ],
+  '4.5': ['changes no size when nothing of the change is left', 'lets no size fall below 0'],
   '6.10': ['reaches each pod only at its own number for a named port'],
 }
 

@@ -1,29 +1,13 @@
-/**
- * Rules for DaemonSets: each node that fits has one pod, and an update takes away no more ready pods than it may.
- *
- * The two rules for writes judge the controller by what it can have seen. `views.ts` explains how.
- */
-import { isDeepStrictEqual } from 'node:util'
 import { daemonTolerations, matchesNode, nodeOfPod } from '#controllers/given/daemon-set/pods.ts'
 import type { DaemonSet, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Write } from '../journal.ts'
 import { tolerates } from './fit.ts'
-import type { History } from './history.ts'
-import {
-  hasTemplate,
-  isActive,
-  isFinished,
-  isReady,
-  isRefusedPods,
-  namesOf,
-  podsOf,
-  REFUSED_PODS,
-} from './pod-state.ts'
+import { isActive, isFinished, isReady, isRefusedPods, namesOf, podsOf, REFUSED_PODS } from './pod-state.ts'
 import { beginsDeletion, type EndRule, EXCUSED, isLeaving, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
+import { hasTemplate } from './templates.ts'
 import { expectationsOf, IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
-const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
 const LOST_ANSWER = 'After a request that was repeated, or whose answer was lost, the controller can miss a pod.'
 
 /** Whether the DaemonSet's pods select the node, and tolerate all its taints that have one of these effects. */
@@ -53,7 +37,7 @@ export const daemonsStayAvailable: WriteRule<Pod> = {
     const judge = (view: View) => {
       const pod = view.versionOf(write.before!)
       const set = view.writerOf<DaemonSet>(pod, write, 'DaemonSet')
-      return pod && set ? wrongDeletion(set, pod, view, evidence.history) : IMPOSSIBLE
+      return pod && set ? wrongDeletion(set, pod, view) : IMPOSSIBLE
     }
     // An old pod that is not ready is replaced at once, so its deletion does not count.
     const remembers = (earlier: Write) => expectationsOf(write)(earlier) && isReady(objectOf<Pod>(earlier))
@@ -62,7 +46,7 @@ export const daemonsStayAvailable: WriteRule<Pod> = {
 }
 
 /** Says why the DaemonSet should not have deleted this pod. Undefined means that the deletion was right. */
-function wrongDeletion(set: Stored<DaemonSet>, pod: Stored<Pod>, view: View, history: History): string | undefined {
+function wrongDeletion(set: Stored<DaemonSet>, pod: Stored<Pod>, view: View): string | undefined {
   const nodes = view.list<Node>('Node').filter((node) => mayStart(set, node))
   const belongsOnItsNode = nodes.some(({ metadata }) => metadata.name === nodeOfPod(pod))
   if (!isReady(pod) || !belongsOnItsNode) return undefined
@@ -71,21 +55,11 @@ function wrongDeletion(set: Stored<DaemonSet>, pod: Stored<Pod>, view: View, his
   const hasReplacement = others.some((other) => nodeOfPod(other) === nodeOfPod(pod))
   if (hasReplacement) return undefined
 
-  // A node whose old pod is not ready does not count against the limit: the update has not caused that.
-  const servedNodes = others.filter((other) => isReady(other) || isOld(other, set, history)).map(nodeOfPod)
+  const servedNodes = others.filter(isReady).map(nodeOfPod)
   const unavailable = nodes.filter(({ metadata }) => !servedNodes.includes(metadata.name)).length
   const maxUnavailable = podsOf(set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 0, nodes.length, Math.ceil)
   if (unavailable <= maxUnavailable) return undefined
   return `${nameOf(set)} deleted ${pod.metadata.name}; ${unavailable} nodes have no ready pod, and ${maxUnavailable} may`
-}
-
-/** Whether the pod was made from another template. `hasTemplate` alone would miss a change such as a removed probe. */
-function isOld(pod: Pod, set: Stored<DaemonSet>, history: History): boolean {
-  if (!hasTemplate(pod, set.spec?.template)) return true
-  const generation = pod.metadata?.labels?.['pod-template-generation']
-  const versions = history.writesOf<DaemonSet>(set).map(({ after }) => after)
-  const origin = generation && versions.find((one) => one?.metadata.annotations?.[TEMPLATE_GENERATION] === generation)
-  return !!origin && !isDeepStrictEqual(origin.spec?.template, set.spec?.template)
 }
 
 export const oneDaemonPerNode: WriteRule<Pod> = {

@@ -1,9 +1,10 @@
 /** Rules for Deployments: a rollout stays within its limits, and ends. */
 import type { Deployment, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { hasTemplate, isActive, isFinished, isReady, isRefusedPods, namesOf, podsOf } from './pod-state.ts'
+import { isActive, isFinished, isReady, isRefusedPods, namesOf, podsOf } from './pod-state.ts'
 import { replicasOf } from './replica-sets.ts'
 import { type EndRule, EXCUSED, isLeaving, nameOf, objectOf, problem, type WriteOf, type WriteRule } from './rule.ts'
+import { hasTemplate } from './templates.ts'
 import { IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 /** On a ReplicaSet: the replicas that its Deployment had when it last scaled the ReplicaSet. */

@@ -11,6 +11,7 @@ import {
   type Evidence,
   EXCUSED,
   nameOf,
+  objectOf,
   problem,
   type WriteOf,
   type WriteRule,
@@ -91,24 +92,22 @@ export const taintEviction: WriteRule<Pod> = {
       const node = view.named<Node>('Node', pod?.spec?.nodeName)
       if (!pod || !node) return IMPOSSIBLE
       const evicted = `${nameOf(pod)} was evicted from ${node.metadata.name}`
-      const allowedMs = toleratedMs(pod, node)
-      if (!Number.isFinite(allowedMs)) return `${evicted}, which has no taint that it must leave for`
-      const earlyMs = firstTaintedMs(node, evidence) + allowedMs - write.atMs
+      if (!Number.isFinite(toleratedMs(pod, node))) return `${evicted}, which has no taint that it must leave for`
+      const earlyMs = earliestEvictionMs(pod, node, evidence) - write.atMs
       return earlyMs > DELIVERY_MS
         ? `${evicted} ${Math.round(earlyMs / 1000)} s before its toleration ended`
         : undefined
     }),
 }
 
-/** No toleration can have begun to run out before the node got its first NoExecute taint. */
-function firstTaintedMs(node: Stored<Node>, { cluster, history }: Evidence): number {
-  const { metadata } = node
+/**
+ * A timer starts when the pod and a taint are both on the node. It goes on if another taint takes that one's place, so
+ * each version of the node may have set it.
+ */
+function earliestEvictionMs(pod: Stored<Pod>, { metadata }: Stored<Node>, { history }: Evidence): number {
+  const boundMs = history.writesOf<Pod>(pod).find(({ after }) => after?.spec?.nodeName)?.atMs ?? 0
   const writes = history.since(0).filter(({ resource, name }) => resource === 'nodes' && name === metadata.name)
-  const writtenMs = writes.find(({ after }) => evictingTaintsOf(after as Node | undefined).length > 0)?.atMs ?? 0
-  // A taint can say that it was added before it was written.
-  const startMs = cluster.clock.now() - cluster.elapsedMs
-  const addedMs = evictingTaintsOf(node).flatMap(({ timeAdded }) => (timeAdded ? Date.parse(timeAdded) - startMs : []))
-  return Math.min(writtenMs, ...addedMs)
+  return Math.min(...writes.map((write) => Math.max(write.atMs, boundMs) + toleratedMs(pod, objectOf<Node>(write))))
 }
 
 export const taintsOfUsers: WriteRule<Node> = {

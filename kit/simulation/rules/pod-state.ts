@@ -26,16 +26,6 @@ export function claimsOf({ metadata, spec }: Pod): string[] {
   )
 }
 
-/** Whether the pod runs with the annotations and images of this template. */
-export function hasTemplate({ metadata, spec }: Pod, template: Pick<Pod, 'metadata' | 'spec'> | undefined): boolean {
-  const images = (of: Pod['spec']) => of?.containers.map(({ image }) => image).join()
-  const annotations = Object.entries(template?.metadata?.annotations ?? {})
-  return (
-    images(spec) === images(template?.spec) &&
-    annotations.every(([key, value]) => metadata?.annotations?.[key] === value)
-  )
-}
-
 /** A number of pods, or a percentage of all. */
 export function podsOf(limit: number | string, all: number, round: (pods: number) => number): number {
   return typeof limit === 'number' ? limit : round((Number.parseInt(limit, 10) * all) / 100)

@@ -142,8 +142,8 @@ export const podsRun: EndRule = {
       }
       for (const pod of cluster.list<Pod>(resources.pods).filter(isActive)) {
         if (pod.spec?.nodeName !== node.name || lacksVolume(pod, cluster) || (await lacksImage(pod, node))) continue
-        if (hasLostClaim(pod, cluster, history)) continue
         const own = running.filter(({ labels }) => labels[criLabels.podUid] === pod.metadata.uid)
+        if (own.length === 0 && hasLostClaim(pod, cluster, history)) continue
         const attempts = own.map(({ metadata }) => metadata)
         const wrong = wrongContainers(pod, attempts, cluster.clock.now())
         if (wrong) yield problem(pod, wrong)
@@ -236,10 +236,17 @@ function hasLostClaim(pod: Stored<Pod>, cluster: SimulatedCluster, history: Hist
   const { namespace } = pod.metadata
   const isBound = (name: string) =>
     cluster.get<PersistentVolumeClaim>(resources.persistentVolumeClaims, name, namespace)?.status?.phase === 'Bound'
-  const wasDeleted = (name: string) =>
+  const ofPod = history.writesOf<Pod>(pod)
+  const created = ofPod[0]?.revision ?? 0
+  const bound = ofPod.find(({ after }) => after?.spec?.nodeName)?.revision ?? 0
+  // The deletion has begun before the pod was bound, and has ended after the pod was created.
+  const wasTakenAway = (name: string) =>
     history.since(0).some((write) => {
       const isOfClaim = write.resource === 'persistentvolumeclaims' && write.name === name
-      return isOfClaim && !write.after && objectOf(write).metadata.namespace === namespace
+      if (!isOfClaim || write.after || write.revision < created) return false
+      const claim = objectOf(write)
+      const deletion = history.writesOf(claim).find(({ after }) => !after || after.metadata.deletionTimestamp)
+      return claim.metadata.namespace === namespace && deletion!.revision < bound
     })
-  return claimsOf(pod).some((name) => !isBound(name) && wasDeleted(name))
+  return claimsOf(pod).some((name) => !isBound(name) && wasTakenAway(name))
 }

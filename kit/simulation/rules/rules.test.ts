@@ -410,44 +410,41 @@ it.each([
   },
 )
 
-it('a DaemonSet may replace a broken pod beyond maxUnavailable, whichever field of its template is old', async () => {
-  const withProbe = { containers: [{ name: 'main', readinessProbe: { exec: { command: ['true'] } } }] }
-  const updateTo = (podSpec: object) => (cluster: Script) => {
+it('a DaemonSet may delete no ready pod while a broken old one uses up maxUnavailable', async () => {
+  const script = (cluster: Script) => {
     const updateStrategy = { rollingUpdate: { maxUnavailable: 1 } }
-    const generation = (value: string) => ({ annotations: { 'deprecated.daemonset.template.generation': value } })
+    const template = { spec: { containers: [{ name: 'main', image: 'web:3' }] } }
     cluster.create('Node', 'node-2', { status: cluster.node().status })
-    const first = { metadata: generation('1'), spec: { updateStrategy, template: { spec: withProbe } } }
-    const set = cluster.create('DaemonSet', 'web', first)
-    const metadata = { ...ownedBy(set), labels: { 'pod-template-generation': '1' } }
-    cluster.create('Pod', 'broken', { metadata, spec: { ...withProbe, nodeName: 'node-2' } })
-    const ready = cluster.runningPod('ready', metadata)
-    cluster.update(set, {
-      metadata: { ...set.metadata, ...generation('3') },
-      spec: { updateStrategy, template: { spec: podSpec } },
-    })
-    cluster.delete(ready, manager('daemonset'))
+    const metadata = ownedBy(cluster.create('DaemonSet', 'web', { spec: { updateStrategy, template } }))
+    cluster.create('Pod', 'broken', { metadata, spec: spec({ nodeName: 'node-2' }) })
+    cluster.delete(cluster.runningPod('ready', metadata), manager('daemonset'))
   }
-  expect(await rulesBrokenBy(updateTo({ containers: [{ name: 'main' }] }), [])).toEqual([])
-  // After a rollback, the broken pod has the newest template again.
-  expect(await rulesBrokenBy(updateTo(withProbe), [])).toEqual(['daemons-stay-available'])
+  expect(await rulesBrokenBy(script, [])).toEqual(['daemons-stay-available'])
 })
 
 it.each([
-  { fate: 'was deleted', phases: ['Bound', undefined], broken: [] },
-  { fate: 'was deleted, and whose successor waits', phases: ['Bound', undefined, 'Pending'], broken: [] },
-  { fate: 'was deleted, and whose successor is bound', phases: ['Bound', undefined, 'Bound'], broken: ['pods-run'] },
-  { fate: 'has never been bound', phases: ['Pending'], broken: ['pods-run'] },
-])('a pod that does not run, and whose claim $fate, breaks the rules $broken', async ({ phases, broken }) => {
-  const script = (cluster: Script) => {
-    for (const phase of phases) {
-      if (phase) cluster.create('PersistentVolumeClaim', 'data', { status: { phase } })
-      else cluster.delete(cluster.get(resources.persistentVolumeClaims, 'data')!)
-    }
+  { story: 'Bound, pod, deletion, binding', broken: [] },
+  { story: 'Bound, pod, deletion, binding, Pending', broken: [] },
+  { story: 'Bound, pod, deletion, binding, Bound', broken: ['pods-run'] },
+  { story: 'Bound, pod, binding, deletion', broken: ['pods-run'] },
+  { story: 'Bound, deletion, Pending, pod, binding', broken: ['pods-run'] },
+  { story: 'Pending, pod, binding', broken: ['pods-run'] },
+])(
+  'a pod that does not run breaks the rules $broken if it and its claim have the story: $story',
+  async ({ story, broken }) => {
     const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }]
-    cluster.create('Pod', 'db', { spec: spec({ nodeName: 'node-1', volumes }) })
-  }
-  expect(await rulesBrokenBy(script, [podsRun])).toEqual(broken)
-})
+    const script = (cluster: Script) => {
+      for (const event of story.split(', ')) {
+        if (event === 'pod') cluster.create('Pod', 'db', { spec: spec({ volumes }) })
+        else if (event === 'binding')
+          cluster.update(cluster.get(resources.pods, 'db')!, { spec: spec({ nodeName: 'node-1', volumes }) })
+        else if (event === 'deletion') cluster.delete(cluster.get(resources.persistentVolumeClaims, 'data')!)
+        else cluster.create('PersistentVolumeClaim', 'data', { status: { phase: event } })
+      }
+    }
+    expect(await rulesBrokenBy(script, [podsRun])).toEqual(broken)
+  },
+)
 
 it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
   const constraint = { maxSkew: 1, topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }

@@ -2,7 +2,7 @@
 import { controllerOf, type Pod, type StatefulSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
-import { claimsOf, hasTemplate, isActive, isReady, isRefusedPods, namesOf, REFUSED_PODS } from './pod-state.ts'
+import { claimsOf, isActive, isReady, isRefusedPods, namesOf, REFUSED_PODS } from './pod-state.ts'
 import {
   beginsDeletion,
   changes,
@@ -14,6 +14,7 @@ import {
   problem,
   type WriteRule,
 } from './rule.ts'
+import { hasTemplate } from './templates.ts'
 import { IMPOSSIBLE, judgeByViews } from './views.ts'
 
 const ordinalOf = ({ metadata }: Stored<Pod>) => Number(metadata.name.split('-').at(-1))

@@ -95,8 +95,7 @@ class PodHandlers {
       cache.setPod(pod)
       moves.movePodsHelpedBy({ kind: 'Pod', before: previous, after: pod })
     } else if (!ignoresStartTimes && pod.status?.startTime !== previous.status?.startTime) {
-      // Shields green code: keeps the promise that preemption knows how long each pod has run. No waiting pod is helped
-      // by that.
+      // Preemption must know how long each pod has run. This change helps no waiting pod, so none is woken.
       cache.setPod(pod)
     }
   }

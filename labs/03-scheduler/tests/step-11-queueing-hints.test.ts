@@ -204,7 +204,10 @@ describe('host ports', () => {
     },
     () => {
       const using = (hostPort: number, name = 'other') =>
-        pod(name, { containers: [{ ...container(), ports: [{ containerPort: 80, hostPort }] }] })
+        pod(name, {
+          nodeName: name === 'other' ? 'n' : undefined,
+          containers: [{ ...container(), ports: [{ containerPort: 80, hostPort }] }],
+        })
       const changes: Record<string, ClusterChange> = {
         '80 leaves': ofPod(using(80)),
         '81 leaves': ofPod(using(81)),
@@ -238,22 +241,23 @@ describe('host ports', () => {
     () => {
       const using = (...ports: { hostPort: number; hostIP?: string; protocol?: string }[]) =>
         pod('p', { containers: [{ ...container(), ports: ports.map((port) => ({ containerPort: 80, ...port })) }] })
+      const leaves = (one: Pod) => ofPod({ ...one, spec: { ...one.spec!, nodeName: 'n' } })
       const wanted = using({ hostPort: 53 }, { hostPort: 80 })
       const helps = (hostPort: number, hostIP?: string) =>
-        helpsWithPorts(wanted, ofPod(using({ hostPort, ...(hostIP && { hostIP }) })))
+        helpsWithPorts(wanted, leaves(using({ hostPort, ...(hostIP && { hostIP }) })))
       expect({
         '127.0.0.1:53 leaves': helps(53, '127.0.0.1'),
         '0.0.0.0:80 leaves': helps(80),
         '0.0.0.0:8080 leaves': helps(8080),
       }).toEqual({ '127.0.0.1:53 leaves': true, '0.0.0.0:80 leaves': true, '0.0.0.0:8080 leaves': false })
       expectFor('A pod leaves that used 8080 and 80.', () =>
-        helpsWithPorts(wanted, ofPod(using({ hostPort: 8080 }, { hostPort: 80 }))),
+        helpsWithPorts(wanted, leaves(using({ hostPort: 8080 }, { hostPort: 80 }))),
       ).toBe(true)
       noteRule('Only a port that collides with a wanted one helps (portsCollide).')
       expectFor('A pod leaves that used 53/UDP. The wanted ports are TCP.', () =>
-        helpsWithPorts(wanted, ofPod(using({ hostPort: 53, protocol: 'UDP' }))),
+        helpsWithPorts(wanted, leaves(using({ hostPort: 53, protocol: 'UDP' }))),
       ).toBe(false)
-      expectFor('A pod leaves that used no host port.', () => helpsWithPorts(wanted, ofPod(using()))).toBe(false)
+      expectFor('A pod leaves that used no host port.', () => helpsWithPorts(wanted, leaves(using()))).toBe(false)
     },
   )
 })

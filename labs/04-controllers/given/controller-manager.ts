@@ -59,6 +59,8 @@ export interface ControllerManagerOptions extends CommonOptions {
   readonly signingSeconds?: number
   /** The ranges from which nodes get the addresses of their pods. Without them, nodes must bring their own. */
   readonly nodeRanges?: NodeRanges | undefined
+  /** By name: controllers that run in the place of ours. */
+  readonly replacements?: Starters | undefined
 }
 
 export async function startControllerManager(options: ControllerManagerOptions): Promise<RunningComponent> {
@@ -115,5 +117,5 @@ export async function startControllerManager(options: ControllerManagerOptions):
         startTokenSecretController(context, { sign: signToken, certificateAuthority: rootCertificateAuthority ?? '' }),
     }),
   }
-  return runControllers('kube-controller-manager', starters, options)
+  return runControllers('kube-controller-manager', { ...starters, ...options.replacements }, options)
 }

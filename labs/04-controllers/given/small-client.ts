@@ -1,7 +1,7 @@
 /**
  * The clients of the small controllers.
  *
- * Shields green code: the other controllers of a big cluster need more than step 4.18 asks for, and its client adds it:
+ * The other controllers of a big cluster need more than step 4.18 asks for, so the client for that cluster adds it:
  *
  * - A Deployment rolls by the `availableReplicas` of its ReplicaSets, and removes old ones by `observedGeneration`.
  * - A ReplicaSet that is being deleted in the foreground waits until it has no pods. So its pods must block its deletion,
@@ -13,7 +13,7 @@ import { StatusError, unlessMissing } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 
 /**
- * Shields green code: step 4.18 may copy the whole `metadata` of a template. A `name` in it has priority over
+ * This client removes the `name` that a new pod may have got from its template. A `name` has priority over
  * `generateName`, so the ReplicaSet would get only one pod.
  */
 export function clientForSmallCluster(client: ApiClient): ApiClient {

@@ -75,8 +75,8 @@ export class InformerStore<T> {
 
   /**
    * Takes a complete list. Any number of events may have been missed before it. Returns the fewest deltas that lead
-   * from the cache to the list, deletions first. Each write gives an object a new `resourceVersion`; its `uid` never
-   * changes.
+   * from the cache to the list, in an order in which they could have happened. Each write gives an object a new
+   * `resourceVersion`; its `uid` never changes.
    *
    * Example: the cache has `a@1` and `b@2`. The list has `a@1` and `c@9`. Then `b` was deleted, and `c` was added.
    *

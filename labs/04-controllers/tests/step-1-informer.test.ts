@@ -95,11 +95,19 @@ describe('the next request', () => {
       const store = new InformerStore<Pod>()
       store.interrupted('InternalError')
       store.replace(list(7, at('a', 5)))
-      noteRule('Only Expired and Gone need a new list. After every other error, the watch continues where it stopped.')
-      for (const reason of ['InternalError', 'TooManyRequests', 'Forbidden'] as const) {
+      noteRule('A busy server has not lost its history, and a list would make it busier. So the watch continues.')
+      noteInput('a watch from 7 ends with TooManyRequests')
+      store.interrupted('TooManyRequests')
+      const watch = { request: 'watch', resourceVersion: '7' }
+      expect(store.nextRequest()).toEqual(watch)
+      noteRule(
+        'After other errors of the server, the watch can continue, too. client-go lists again, which is also right.',
+      )
+      for (const reason of ['InternalError', 'Forbidden'] as const) {
         noteInput(`a watch from 7 ends with ${reason}`)
         store.interrupted(reason)
-        expect(store.nextRequest()).toEqual({ request: 'watch', resourceVersion: '7' })
+        expect(store.nextRequest()).toBeOneOf([watch, { request: 'list' }])
+        store.replace(list(7, at('a', 5)))
       }
       for (const reason of ['Expired', 'Gone'] as const) {
         noteRule(
@@ -136,8 +144,6 @@ describe('a list', () => {
       noteInput('the cache a@1, b@2, c@3, and the list a@1, b@8, d@9')
       const deltas = store.replace(list(9, at('a', 1), at('b', 8), at('d', 9)))
       expectSameItems(words(deltas), ['deleted c@3', 'updated b@8', 'added d@9'])
-      noteRule('Deletions come first.')
-      expect(words(deltas)[0]).toBe('deleted c@3')
       noteRule('An update also contains the previous object.')
       expect(deltas.find(({ type }) => type === 'updated')).toMatchObject({
         previous: { metadata: { resourceVersion: '2' } },
@@ -164,10 +170,6 @@ describe('a list', () => {
         ['deleted', 'first'],
         ['added', 'second'],
       ])
-      noteRule('All deletions come first, also that of an object whose name is in the list.')
-      noteInput('the cache a@8, and the list b@10, a@11 with a new uid')
-      const later = store.replace(list(11, at('b', 10), at('a', 11, { uid: 'third' })))
-      expect(later.map(({ type }) => type)).toEqual(['deleted', 'added', 'added'])
     },
   )
 

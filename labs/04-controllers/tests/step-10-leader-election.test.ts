@@ -34,7 +34,7 @@ describe('observing the Lease', () => {
   labTest(
     'keeps the time while the Lease does not change',
     {
-      scenario: 'The Lease is read at 0, 5 and 9 s. At 9 s it has another resourceVersion.',
+      scenario: 'The Lease is read at 0, 5 and 9 s. At 9 s it has been renewed, and has another resourceVersion.',
       rule: 'sinceMs is the first moment at which the candidate could know of the last write, whatever clock the holder has.',
       source: 'client-go leaderelection.go: observedTime',
     },
@@ -45,7 +45,8 @@ describe('observing the Lease', () => {
       noteInput('the same resourceVersion at 5 s')
       expect(observe(first, held('other', '7'), 5_000).sinceMs).toBe(0)
       noteInput('another resourceVersion at 9 s')
-      expect(observe(first, held('other', '8'), 9_000)).toEqual({ lease: held('other', '8'), sinceMs: 9_000 })
+      const renewed = lease({ ...held('other').spec, renewTime: NOW_MICRO }, '8')
+      expect(observe(first, renewed, 9_000)).toEqual({ lease: renewed, sinceMs: 9_000 })
       noteInput('the first look, at 4 s, finds no Lease')
       expect(observe(undefined, undefined, 4_000)).toEqual({ lease: undefined, sinceMs: 4_000 })
       const none = { lease: undefined, sinceMs: 4_000 }

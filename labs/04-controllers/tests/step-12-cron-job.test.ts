@@ -55,8 +55,11 @@ describe('the next time', () => {
       expect(several(2, '30 6,18 * 3 *', '2026-01-01T00:00:00')).toEqual(['2026-03-01T06:30', '2026-03-01T18:30'])
       expect(next('30 6,18 * 3 *', '2026-03-31T18:30:00')).toBe('2027-03-01T06:30')
       expect(next('0 0 29 2 *', '2026-01-01T00:00:00')).toBe('2028-02-29T00:00')
-      noteRule('The next time may be eight years away (LONGEST_MS). If there is none until then, there is none at all.')
-      expect(next('0 0 29 2 *', '2096-03-01T00:00:00')).toBe('2104-02-29T00:00')
+      noteRule(
+        'The next time may be years away. Look as far as LONGEST_MS, or at least five years, as Kubernetes does.',
+      )
+      expect(next('0 0 29 2 *', '2096-03-01T00:00:00')).toBeOneOf(['2104-02-29T00:00', undefined])
+      expect(next('0 0 29 2 *', '2028-03-01T00:00:00')).toBe('2032-02-29T00:00')
       expect(next('0 0 30 2 *', '2026-01-01T00:00:00')).toBeUndefined()
       noteRule('An hour that does not fit is skipped to the beginning of the next one (nextHour).')
       expect(next('10 7 * * *', '2026-01-01T06:40:00')).toBe('2026-01-01T07:10')
@@ -210,6 +213,9 @@ describe('the time that was due last', () => {
       }
       expect(last('* * * * *')).toEqual({ found: '2026-01-01T12:00', isQuick: true })
       expect(last('0 0 1 3 *')).toEqual({ found: '2025-03-01T00:00', isQuick: true })
+      noteRule('Tens of thousands of times may lie close together, which is too many for one recursive call each.')
+      // Kubernetes finds no time for such an uneven schedule.
+      expect(last('* * * 3 *').found).toBeOneOf(['2025-03-31T23:59', undefined])
     },
   )
 })

@@ -145,7 +145,7 @@ describe('nodes and pods', () => {
       const going = pod('going', { node: 'n1', phase: 'Failed', metadata: { deletionTimestamp: ago(5) } })
       noteRule('A pod that is being deleted already is never deleted again.')
       noteInput('n1 has a pod that has failed, and is being deleted')
-      expect(names(daemonPlan(daemonSet(), nodes.slice(0, 1), [going]))).toEqual({ create: [], delete: [] })
+      expect(names(daemonPlan(daemonSet(), nodes.slice(0, 1), [going])).delete).toEqual([])
     },
   )
 
@@ -210,6 +210,13 @@ describe('nodes and pods', () => {
         create: [],
         delete: ['a', 'c'],
       })
+      noteRule('A pod that is bound comes before one that still waits for the scheduler, even if that one is older.')
+      noteInput('n1 has a running pod, and an older one without spec.nodeName')
+      const { spec } = daemonPod(daemonSet(), 'n1', 'hash')
+      const waiting = pod('waiting', { phase: 'Pending', spec, metadata: { creationTimestamp: ago(600) } })
+      expect(names(daemonPlan(daemonSet(), nodes.slice(0, 1), [waiting, aged('running', 60)])).delete).toEqual([
+        'waiting',
+      ])
     },
   )
 

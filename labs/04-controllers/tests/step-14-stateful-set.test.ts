@@ -130,16 +130,18 @@ describe('one step at a time (OrderedReady)', () => {
       noteRule('Surplus pods are deleted only while all wanted pods are available.')
       noteScenario('One pod is wanted. It is not available, and there is a second one.')
       expect(step({ replicas: 1 }, member(0, { isAvailable: false }), member(1))).toEqual(nothing)
-      noteRule(
-        'No surplus pod is deleted while another one is stopping, whoever has deleted that one. Here, this step is stricter than upstream.',
-      )
+      noteRule('While a lower surplus pod is stopping, you may wait, or delete the highest one, as Kubernetes does.')
       noteScenario('Of three pods, one is wanted. Somebody has deleted web-1, which is still stopping.')
-      expect(step({ replicas: 1 }, member(0), member(1, { isLeaving: true }), member(2))).toEqual(nothing)
+      expect(step({ replicas: 1 }, member(0), member(1, { isLeaving: true }), member(2))).toBeOneOf([
+        nothing,
+        { create: [], delete: ['web-2'] },
+      ])
       noteRule('A surplus pod need not be available to be deleted.')
-      noteScenario('Of three pods, one is wanted. Neither of the other two works.')
-      expect(
-        step({ replicas: 1 }, member(0), member(1, { phase: 'Failed' }), member(2, { isAvailable: false })),
-      ).toEqual({ create: [], delete: ['web-2'] })
+      noteScenario('Of three pods, one is wanted. The highest one does not work.')
+      expect(step({ replicas: 1 }, member(0), member(1), member(2, { isAvailable: false }))).toEqual({
+        create: [],
+        delete: ['web-2'],
+      })
     },
   )
 
@@ -189,7 +191,12 @@ describe('everything at once (Parallel)', () => {
         member(4, { isLeaving: true }),
       ]
       const parallel = { replicas: 3, podManagementPolicy: 'Parallel' }
-      expect(step(parallel, ...members)).toEqual({ create: [2], delete: ['web-1', 'web-3'] })
+      // After it has deleted a failed pod, Kubernetes leaves the surplus pods for its next step.
+      expect(step(parallel, ...members)).toEqual({
+        create: [2],
+        delete: expect.toBeOneOf([['web-1', 'web-3'], ['web-1']]),
+      })
+      expect(step(parallel, ...members.toSpliced(1, 1))).toEqual({ create: [1, 2], delete: ['web-3'] })
       noteRule(
         'All missing ordinals from `ordinals.start` on are created, and a surplus pod that has ended is deleted once.',
       )

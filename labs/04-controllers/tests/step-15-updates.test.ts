@@ -25,7 +25,7 @@ describe('a DaemonSet', () => {
     'replaces as many pods at once as may be missing',
     {
       scenario: 'Four old pods are available. One may be missing, then two.',
-      rule: 'At most `maxUnavailable` nodes are without a working pod because of the update.',
+      rule: 'At most `maxUnavailable` nodes are without a working pod after the deletions.',
       source: 'kubernetes pkg/controller/daemon/update.go: rollingUpdate',
     },
     () => {
@@ -72,14 +72,15 @@ describe('a DaemonSet', () => {
     'replaces all broken old pods at once',
     {
       scenario: 'A bad version broke the pods of two nodes. Another old pod still works. One may be missing.',
-      rule: 'All old pods that are not available are replaced, and they do not count against maxUnavailable: nobody loses anything.',
+      rule: 'All old pods that are not available are replaced. They count against maxUnavailable, or each bad update would take one more working pod.',
       source: 'kubernetes pkg/controller/daemon/update.go: rollingUpdate',
     },
     () => {
       const members = [member(0, old), member(1, { ...old, ...broken }), member(2, { ...old, ...broken })]
-      expect(replaced(1, ...members)).toEqual(['web-0', 'web-1', 'web-2'])
+      expect(replaced(1, ...members)).toEqual(['web-1', 'web-2'])
+      expect(replaced(2, ...members)).toEqual(['web-1', 'web-2'])
       expect(replaced(1, ...members, member(3, broken))).toEqual(['web-1', 'web-2'])
-      expect(replaced(9, ...members)).toEqual(['web-0', 'web-1', 'web-2'])
+      expect(replaced(3, ...members)).toEqual(['web-0', 'web-1', 'web-2'])
     },
   )
 })

@@ -41,7 +41,7 @@ labTest(
     scenario:
       'The claimRef of a volume has the name of the claim. The uid is missing, then right, then that of an earlier claim.',
     rule: 'Names are used again, uids never. A claim must not get the data of another one that had the same name.',
-    source: `${source}: IsVolumeBoundToClaim`,
+    source: 'kubernetes k8s.io/component-helpers/storage/volume/pv_helpers.go: IsVolumeBoundToClaim',
   },
   () => {
     const isReservedWith = (claimRef: VolumeSpec['claimRef']) => {
@@ -151,6 +151,14 @@ describe('the best volume', () => {
       const terminating = volume('reserved', '5Gi', forData(), { deletionTimestamp: ago(5) })
       noteInput('a reserved volume that is being deleted, and a free one')
       expect(nameOf(bestVolume(claim(), [terminating, volume('free', '1Gi')]))).toBe('free')
+      noteRule('Even a reserved volume must have the access modes and the volume mode of the claim (hasModes).')
+      noteInput('a claim for ReadWriteMany, and a reserved volume with ReadWriteOnce')
+      expect(nameOf(bestVolume(claim({ accessModes: ['ReadWriteMany'] }), [reserved]))).toBeUndefined()
+      noteInput('a claim with the volumeMode Block, and a reserved volume with Filesystem')
+      expect(nameOf(bestVolume(claim({ volumeMode: 'Block' }), [reserved]))).toBeUndefined()
+      noteRule('The labels of a reserved volume do not matter.')
+      noteInput('a claim with a selector, and a reserved volume without labels')
+      expect(nameOf(bestVolume(claim({ selector: { matchLabels: { disk: 'ssd' } } }), [reserved]))).toBe('reserved')
     },
   )
 })
@@ -172,6 +180,15 @@ describe('binding', () => {
       expect(bindingStep(claim(), [volume('a', '1Gi'), taken])).toEqual({ write: 'volumeName', volume: taken })
       noteInput('after both writes')
       expect(bindingStep(bound('v'), [volume('a', '1Gi'), taken])).toEqual({ phase: 'Bound', volume: taken })
+      noteRule(
+        'The write volumeName also adds the annotation, so a claim needs it even if its user has named the volume.',
+      )
+      noteInput('the two name each other, but the claim lacks the annotation')
+      expect(bindingStep(claim({ volumeName: 'v' }), [taken])).toEqual({ write: 'volumeName', volume: taken })
+      noteRule('After the binding, it does not matter whether the volume fits.')
+      noteInput('after both writes; the volume has become too small, and is being deleted')
+      const unfit = volume('v', '1Mi', forData('uid-data'), { phase: 'Bound', deletionTimestamp: ago(5) })
+      expect(bindingStep(bound('v'), [unfit])).toEqual({ phase: 'Bound', volume: unfit })
     },
   )
 
@@ -234,9 +251,9 @@ describe('binding', () => {
       expect(bindingStep(bound('v'), [free])).toEqual({ phase: 'Lost' })
       noteInput('its volume belongs to another claim')
       expect(bindingStep(bound('v'), [free, taken])).toEqual({ phase: 'Lost' })
-      noteRule('A claim was bound only if it has both a volumeName and the annotation.')
-      noteInput('the annotation without a volumeName, and no volume')
-      expect(bindingStep(claim({}, { annotations: { [BIND_COMPLETED]: 'yes' } }), [])).toEqual({ phase: 'Pending' })
+      noteRule('A claim with the annotation was bound before, even if it no longer names its volume.')
+      noteInput('the annotation without a volumeName, and a free volume')
+      expect(bindingStep(claim({}, { annotations: { [BIND_COMPLETED]: 'yes' } }), [free])).toEqual({ phase: 'Lost' })
     },
   )
 })

@@ -463,11 +463,9 @@ function playQueue(calls: readonly QueueCall[], tell: Tell): void {
       queue.add(key)
       if (!owed.has(key)) owed.set(key, turn)
     } else if (method === 'addAfter') {
-      // The first release allowed to drop the delay of a key that waits already. So that delay outlasts the test.
-      const delayMs = owed.has(key) ? 60_000 : ms
-      tell(`addAfter ${key}, due at ${nowMs + delayMs} ms`)
-      queue.addAfter(key, nowMs, delayMs)
-      dueMs.set(key, Math.min(nowMs + delayMs, dueMs.get(key) ?? Infinity))
+      tell(`addAfter ${key}, due at ${nowMs + ms} ms`)
+      queue.addAfter(key, nowMs, ms)
+      dueMs.set(key, Math.min(nowMs + ms, dueMs.get(key) ?? Infinity))
     } else if (method === 'take') {
       nowMs += ms
       for (const [delayed, atMs] of dueMs) {

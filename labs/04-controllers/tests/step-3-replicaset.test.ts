@@ -11,7 +11,6 @@ import type { Action } from '#kit/contracts/controllers.ts'
 import { createRandom, seeds } from '#simulators/random.ts'
 import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
-import { countParameters } from '#testing/count-parameters.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
@@ -21,9 +20,6 @@ const { claim } = withFrozenInputs(claimsModule)
 const { podsToDelete } = withFrozenInputs(rankingModule)
 const { reconcileReplicaSet } = withFrozenInputs(reconcileModule)
 const { slowStartBatches } = withFrozenInputs(slowStartModule)
-
-/** In the first release, `podsToDelete` had only two parameters, and such code is still right. */
-const takesNeighbours = countParameters(rankingModule.podsToDelete) > 2
 
 const owner = replicaSet('web', 3)
 const own = (name: string, traits: Parameters<typeof pod>[1] = {}) =>
@@ -42,6 +38,10 @@ const world = (more: Partial<ReplicaSetWorld>): ReplicaSetWorld => ({
   nowMs: NOW_MS,
   ...more,
 })
+/** Kubernetes looks again after the whole minReadySeconds, which are 30 in these tests. That is right, too. */
+function expectToLookAgain(requeueAfterMs: number | undefined, leftMs: number): void {
+  if (requeueAfterMs !== 30_000) expectEqual(requeueAfterMs, leftMs, 'requeueAfterMs')
+}
 /** The actions in short: "create", "delete p1", "patch p1", "status", and "together 2 create" for a batch. */
 const words = (actions: readonly Action[]) =>
   actions.map((action) => {
@@ -224,13 +224,11 @@ describe('which pods are deleted first', () => {
       expect(
         first(own('alone', { node: 'n2' }), own('crowded-a', { node: 'n1' }), own('crowded-b', { node: 'n1' })),
       ).toMatch(/crowded/)
-      if (!takesNeighbours) return
       noteRule('All `neighbours` on a node count, also those that are not among the pods to choose from.')
       noteInput('a and b are on n1, and c is on n2; the neighbours are these three, and two more pods on n2')
       const pods = [own('a'), own('b'), own('c', { node: 'n2' })]
       const neighbours = [...pods, pod('x', { node: 'n2' }), pod('y', { node: 'n2' })]
-      const choose: (pods: Stored<Pod>[], count: number, neighbours: Stored<Pod>[]) => Stored<Pod>[] = podsToDelete
-      expect(names(choose(pods, 1, neighbours))).toEqual(['c'])
+      expect(names(podsToDelete(pods, 1, neighbours))).toEqual(['c'])
     },
   )
 
@@ -470,7 +468,6 @@ describe('a ReplicaSet', () => {
       const pods = [own('a'), own('b', { readyFor: undefined }), own('c'), own('d', { readyFor: undefined }), own('e')]
       const [deletions] = reconcileReplicaSet(world({ pods })).actions
       expect(deletions?.do === 'together' && words(deletions.writes).sort()).toEqual(['delete b', 'delete d'])
-      if (!takesNeighbours) return
       noteRule('The pods of a Deployment stay spread over the nodes. The `neighbours` of the world count for that.')
       noteScenario('3 replicas are wanted. There are 4 ready pods, each on a node of its own.')
       noteInput('on the node of c, there is also a pod of another revision')
@@ -559,10 +556,14 @@ describe('a ReplicaSet', () => {
       const { actions } = reconcileReplicaSet(world({ pods }))
       expectSameItems(words(actions), ['patch orphan', 'patch gone', 'status'], 'the actions')
       expect(words(actions).at(-1), 'the last action').toBe('status')
+      noteRule('The patches go to the resource pods, and the status goes to the resource that the world names.')
+      expect(actions.at(-1)).toMatchObject({ resource: 'replicaSets' })
       expect(actions[words(actions).indexOf('patch orphan')]).toMatchObject({
+        resource: 'pods',
         patch: { metadata: { uid: 'uid-orphan', ownerReferences: [{ uid: 'uid-web', controller: true }] } },
       })
       expect(actions[words(actions).indexOf('patch gone')]).toMatchObject({
+        resource: 'pods',
         patch: { metadata: { uid: 'uid-gone', ownerReferences: [{ $patch: 'delete', uid: 'uid-web' }] } },
       })
       noteRule('The status counts the claimed pods: with the adopted one, and without the released one.')
@@ -601,7 +602,7 @@ describe('a ReplicaSet', () => {
       scenario:
         'Expectations are open. There is a matching orphan, and a pod of the ReplicaSet whose label was changed.',
       rule: 'Matching orphans are adopted, and pods that no longer match are released, also while the cache lags.',
-      source: 'kubernetes pkg/controller/replicaset: syncReplicaSet claims before it asks needsSync',
+      source: 'kubernetes pkg/controller/replicaset: syncReplicaSet calls claimPods whatever rsNeedsSync says',
     },
     () => {
       const pods = [pod('orphan'), own('gone', { metadata: { labels: { app: 'api' } } })]
@@ -737,7 +738,7 @@ describe('a ReplicaSet', () => {
       const { actions, requeueAfterMs } = reconcileReplicaSet(
         world({ owner: { ...patient, spec: { ...patient.spec!, replicas: 1 } }, pods: [own('a', { readyFor: 20 })] }),
       )
-      expect(requeueAfterMs).toBe(10_000)
+      expectToLookAgain(requeueAfterMs, 10_000)
       const [status] = actions
       expect(status?.do === 'update' && (status.object as typeof patient).status?.availableReplicas).toBeUndefined()
       noteRule(
@@ -746,7 +747,8 @@ describe('a ReplicaSet', () => {
       noteInput('open expectations, and an unrelated pod that has been ready for 29 s')
       const stranger = pod('stranger', { readyFor: 29, metadata: { labels: { app: 'api' } } })
       const pods = [stranger, own('a', { readyFor: 20 })]
-      expect(reconcileReplicaSet(world({ owner: patient, pods, expectationsMet: false })).requeueAfterMs).toBe(10_000)
+      const decision = reconcileReplicaSet(world({ owner: patient, pods, expectationsMet: false }))
+      expectToLookAgain(decision.requeueAfterMs, 10_000)
     },
   )
 
@@ -972,7 +974,7 @@ labTest(
         expectEqual(count('create'), Math.max(0, afterwards - present), 'the number of creations')
         expectEqual(count('delete'), Math.max(0, present - afterwards), 'the number of deletions')
         expectEqual(count('update'), statusIsRight ? 0 : 1, 'the number of status updates')
-        if (present > 0 && afterwards > 0) expectEqual(requeueAfterMs, 10_000, 'requeueAfterMs')
+        if (present > 0 && afterwards > 0) expectToLookAgain(requeueAfterMs, 10_000)
         for (const write of writes) if (write.do === 'update') patient = write.object as typeof patient
         if (afterwards === present) expectEqual(patient.status?.replicas, present, 'status.replicas')
         const verbs = writes.map((write) => write.do)
@@ -1008,7 +1010,7 @@ labTest(
       const missing = 2 - list.filter(({ isReplica }) => isReplica).length
       expectEqual(words(actions), [...Array(missing).fill('together 1 create'), 'status'], 'the actions')
       const waitsMs = list.flatMap(({ waitMs }) => waitMs ?? [])
-      if (waitsMs.length > 0) expectEqual(requeueAfterMs, Math.min(...waitsMs), 'requeueAfterMs')
+      if (waitsMs.length > 0) expectToLookAgain(requeueAfterMs, Math.min(...waitsMs))
     }
   },
 )

@@ -169,11 +169,13 @@ describe('the old ReplicaSets', () => {
       )
       noteInput('2 new pods that are available, and three old ReplicaSets with 1 pod each')
       expect(oldReplicaSetSizes(rollout(rolling(4), '2', '1', '1', '1'))).toEqual({ 'old-1': 0, 'old-2': 0 })
-      noteRule('The size of a ReplicaSet is what its spec asks for. Its status may still count more pods.')
+      noteRule(
+        'The size of a ReplicaSet is what its spec asks for. Its status may still count more pods. As in Kubernetes, you may wait until that status has caught up.',
+      )
       noteInput('2 new pods that are available; old-1 has 1 pod; old-2 asks for 1, and its status says 3 available')
-      expect(oldReplicaSetSizes(rollout(rolling(4), '2', '1', '1/3'))).toEqual({ 'old-1': 0 })
+      expect(oldReplicaSetSizes(rollout(rolling(4), '2', '1', '1/3'))).toBeOneOf([{ 'old-1': 0 }, {}])
       noteInput('4 new pods that are available; old-1 asks for 1, and its status says 3 available')
-      expect(oldReplicaSetSizes(rollout(rolling(4), '4', '1/3'))).toEqual({ 'old-1': 0 })
+      expect(oldReplicaSetSizes(rollout(rolling(4), '4', '1/3'))).toBeOneOf([{ 'old-1': 0 }, {}])
     },
   )
 
@@ -353,6 +355,33 @@ describe('scaling during a rollout', () => {
       expect(proportionalSizes(rolling(7, 0, 2), three)).toEqual({ a: 2, b: 2, c: 3 })
       noteInput('a (the oldest), b and c have 3 replicas each; from 9 to 11')
       expect(proportionalSizes(rolling(11, 0, 2), three)).toEqual({ a: 3, b: 4, c: 4 })
+    },
+  )
+
+  labTest(
+    'changes no size when nothing of the change is left',
+    {
+      scenario:
+        'The ReplicaSets have 8 and 5 replicas, and their annotations say that the total was 10. It must be 13.',
+      rule: 'They have 13 already. A ReplicaSet changes only while a part of the total change is left.',
+      source: 'kubernetes deployment/util/deployment_util.go: GetReplicaSetProportion',
+    },
+    () => {
+      const sets = [set('old', '8', share(10)), set('new', '5', { ...share(10), age: 5 })]
+      expect(proportionalSizes(rolling(10, 3, 2), sets)).toEqual({ old: 8, new: 5 })
+    },
+  )
+
+  labTest(
+    'lets no size fall below 0',
+    {
+      scenario: 'Five ReplicaSets have 1 replica each, and the total shrinks to 3. Each share is rounded to 1.',
+      rule: 'The first ReplicaSet takes what is left of the change, but only as far as it has replicas. The API server refuses a negative size.',
+      source: 'kubernetes pkg/controller/deployment/sync.go: scale',
+    },
+    () => {
+      const sets = ['a', 'b', 'c', 'd', 'e'].map((name, index) => set(name, '1', { ...share(5), age: 900 - index }))
+      expect(Math.min(...Object.values(proportionalSizes(rolling(3, 0, 2), sets))), 'the smallest size').toBe(0)
     },
   )
 

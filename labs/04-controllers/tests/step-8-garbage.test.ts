@@ -88,6 +88,29 @@ describe('an object that is not being deleted', () => {
   )
 
   labTest(
+    'is deleted with the policy that its own finalizer asks for',
+    {
+      scenario:
+        'The only owner of an object is absent. The object has a dependent, and a user has given it a finalizer.',
+      rule: 'The finalizer orphan asks for Orphan, and foregroundDeletion for Foreground. With Background, the dependents that the user has protected would be deleted.',
+      source: 'kubernetes garbagecollector.go: attemptToDeleteItem',
+    },
+    () => {
+      const policyWith = (finalizer: string, state: 'absent' | 'waiting') => {
+        noteInput({ finalizer, owner: state })
+        const marked = item('x', { finalizers: ['example.com/backup', finalizer] })
+        const [action] = collect(world({ item: marked, owners: owned(['a', state]), dependents: [item('y')] }))
+        return action?.do === 'delete' ? action.options?.propagationPolicy : 'no deletion'
+      }
+      expect(policyWith('orphan', 'absent')).toBe('Orphan')
+      expect(policyWith('foregroundDeletion', 'absent')).toBe('Foreground')
+      expect(policyWith('example.com/other', 'absent')).toBe('Background')
+      noteRule('An owner that is waiting must outlive everything below it, whatever finalizer the object has.')
+      expect(policyWith('orphan', 'waiting')).toBe('Foreground')
+    },
+  )
+
+  labTest(
     'stays if one of its owners exists, and loses the references to the others',
     {
       scenario: 'Owner a is absent, b is waiting for its dependents, and c is present.',

@@ -28,7 +28,8 @@ describe('the nodes that get traffic', () => {
     {
       scenario: 'Nodes differ in their conditions, labels and addresses.',
       rule: 'A node gets traffic if its condition Ready is True, it is not being deleted, and it does not have the label EXCLUDE_NODE, whatever the value.',
-      source: 'cloud-provider controllers/service/controller.go: stableNodeSetPredicates',
+      source:
+        'cloud-provider controllers/service/controller.go: stableNodeSetPredicates, which leaves readiness to a health check',
     },
     () => {
       const address = '10.0.0.1'

@@ -87,5 +87,5 @@ function mutualTerms(pod: Pod, other: Pod): { topologyKey: string; weight: numbe
 function scaleBetweenExtremes(sums: readonly number[]): number[] {
   const lowest = sums.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY)
   const highest = sums.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY)
-  return sums.map((sum) => (highest === lowest ? 0 : Math.floor((MAX_SCORE * (sum - lowest)) / (highest - lowest))))
+  return sums.map((sum) => (highest === lowest ? 0 : Math.floor(MAX_SCORE * ((sum - lowest) / (highest - lowest)))))
 }

@@ -45,7 +45,8 @@ export function scalingStep(rollout: Rollout): RolloutStep {
  *
  * Each ReplicaSet keeps its share: its annotation `max-replicas` (`MAX_REPLICAS`) says how large the total was when it
  * got its size. With 8 of 13 before and a total of 18 now, it gets 8 × 18 / 13 = 11.08, rounded to 11. But a ReplicaSet
- * changes at most by the part of the total change that the ReplicaSets before it have not used.
+ * changes at most by the part of the total change that the ReplicaSets before it have not used. Once none of
+ * it is left, the other ReplicaSets keep their sizes.
  *
  * The largest is handled first, and gets what is left over by rounding. If two have the same size, the newer one is
  * first when the total grows, and the older one when it shrinks. No size falls below 0.
@@ -68,7 +69,7 @@ export function proportionalSizes(
   const sizes: [string, number][] = largestFirst.map((replicaSet) => {
     const size = replicasOf(replicaSet)
     const formerTotal = Number(replicaSet.metadata.annotations?.[MAX_REPLICAS]) || deployment.status?.replicas || size
-    const share = Math.round((size * total) / formerTotal) - size
+    const share = left === 0 ? 0 : Math.round((size * total) / formerTotal) - size
     const given = change > 0 ? Math.min(share, left) : Math.max(share, left)
     left -= given
     return [replicaSet.metadata.name, size + given]

@@ -53,7 +53,10 @@ export function reconcileGarbage(world: GarbageWorld): Decision {
  * `waiting`.
  *
  * An owner that is `waiting` must outlive everything below it, at any depth: a Deployment is gone only after the pods
- * of its ReplicaSets. Delete in the Foreground only where this rule requires it, and otherwise in the Background.
+ * of its ReplicaSets. Delete in the Foreground where this rule requires it.
+ *
+ * Otherwise, the object's own finalizers choose the policy, because a user may have set `ORPHAN` or `FOREGROUND` in
+ * advance. Without either, delete in the Background.
  *
  * Given to use: `forgetOwners` and `deletion`, below.
  *
@@ -65,7 +68,11 @@ export function collect({ item, owners, dependents }: GarbageWorld): Action[] {
   if (leaving.length === 0) return []
   if (leaving.length < owners.length) return [forgetOwners(item, leaving)]
   const someWait = owners.some(({ state }) => state === 'waiting')
-  return [deletion(item, someWait && dependents.length > 0 ? 'Foreground' : 'Background')]
+  if (someWait && dependents.length > 0) return [deletion(item, 'Foreground')]
+  // A deletion with another policy would remove the object's own finalizer.
+  const { finalizers = [] } = item.metadata
+  if (finalizers.includes(ORPHAN)) return [deletion(item, 'Orphan')]
+  return [deletion(item, finalizers.includes(FOREGROUND) ? 'Foreground' : 'Background')]
 }
 
 /**
@@ -98,7 +105,10 @@ export function orphanDependents({ item, dependents }: GarbageWorld): Action[] {
 }
 
 /** Deletes the item, if it still has this uid. Given. */
-export function deletion({ resource, metadata }: GarbageItem, propagationPolicy: 'Foreground' | 'Background'): Action {
+export function deletion(
+  { resource, metadata }: GarbageItem,
+  propagationPolicy: 'Foreground' | 'Background' | 'Orphan',
+): Action {
   const { namespace, name, uid } = metadata
   return { do: 'delete', resource, namespace, name, options: { propagationPolicy, preconditions: { uid } } }
 }

@@ -3,8 +3,8 @@
  * The others, the candidates, watch this Lease.
  *
  * Guarantees: at most one process believes that it is the leader, as long as all clocks run at about the same speed
- * (they may show different times). A leader that has died is replaced after `LEASE_DURATION_MS`. One that stops by
- * itself is replaced at once.
+ * (they may show different times). A leader that has died is replaced after `LEASE_DURATION_MS`. One that
+ * releases its Lease is replaced at once.
  *
  * Source: client-go `tools/leaderelection/leaderelection.go` (tryAcquireOrRenew), defaults 15 s, 10 s, 2 s.
  */

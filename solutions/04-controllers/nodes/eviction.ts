@@ -26,14 +26,15 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
  * When the pod must leave its node, in milliseconds since the epoch; undefined if it may stay forever. A pod may stay
  * as long as it tolerates every NoExecute taint. If it does not tolerate one of them at all, the answer is `seenMs`.
  *
- * Example: taint a was added at 12:00, and the pod tolerates it for 5 minutes. Taint b was added at 12:04, and the pod
- * tolerates it for 2 minutes. The pod must leave at 12:05.
+ * A toleration counts from `seenMs`, however old the taint is. So a new pod on a tainted node gets its full time.
+ *
+ * Example: `seenMs` is 12:00. The pod tolerates taint a for 5 minutes, and taint b for 2. It must leave at 12:02.
  *
  * Rules of the API: if several of `spec.tolerations` match a taint, only the first one counts. Without
- * `tolerationSeconds` a toleration lasts forever, and a negative number counts as 0. A taint without `timeAdded` counts
- * as added at `seenMs`.
+ * `tolerationSeconds` a toleration lasts forever, and a negative number counts as 0.
  *
- * @param seenMs when this controller first saw the pod together with these taints
+ * @param seenMs when the controller sees the pod under these taints. The caller starts a timer for your answer. It asks
+ *   again after each change, but a later time does not postpone a timer that is running.
  *
  * @lab 4.6 Calculate when a pod must leave its node
  */
@@ -43,8 +44,7 @@ export function evictionTimeMs(pod: Pod, taints: readonly Taint[], seenMs: numbe
     const toleration = pod.spec?.tolerations?.find((candidate) => tolerates(candidate, taint))
     if (!toleration) return seenMs
     if (toleration.tolerationSeconds === undefined) continue
-    const sinceMs = taint.timeAdded ? Date.parse(taint.timeAdded) : seenMs
-    times.push(sinceMs + Math.max(0, toleration.tolerationSeconds) * 1000)
+    times.push(seenMs + Math.max(0, toleration.tolerationSeconds) * 1000)
   }
   return times.length === 0 ? undefined : Math.min(...times)
 }

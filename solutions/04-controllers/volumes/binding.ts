@@ -9,7 +9,7 @@
  *
  * Source: kubernetes `pkg/controller/volume/persistentvolume/pv_controller.go` (syncUnboundClaim, syncBoundClaim, syncVolume).
  */
-import { BIND_COMPLETED, offers } from '#controllers/given/volumes/claims.ts'
+import { BIND_COMPLETED, hasModes, offers } from '#controllers/given/volumes/claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Stored } from '#kit/api/objects.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'
 
@@ -32,14 +32,15 @@ export function isReservedFor({ spec }: Volume, { metadata }: Claim): boolean {
  * The volume for a claim that has none yet. The volume must have at least the size in `spec.resources.requests.storage` of the
  * claim, and must not be terminating (`deletionTimestamp`). Among these:
  *
- * 1. A volume that is reserved for this claim comes first (`isReservedFor`).
+ * 1. A volume that is reserved for this claim comes first (`isReservedFor`), if it has the modes that the claim asks for
+ *    (`hasModes`). Its class, its labels and its phase do not matter.
  * 2. Otherwise it is the smallest volume that is free. That is one without a `claimRef`, with the phase `Available`, with the
  *    storage class of the claim, and with everything else that the claim asks for (`offers`).
  *
  * A volume without a storage class may have an empty `storageClassName`, or none at all. The same is true for a claim.
  *
- * Given to use: `offers` in `#controllers/given/volumes/claims.ts`, and `memoryBytes` in `#kit/api/quantity.ts`, which
- * turns `"1Gi"` into a number.
+ * Given to use: `hasModes` and `offers` in `#controllers/given/volumes/claims.ts`, and `memoryBytes` in
+ * `#kit/api/quantity.ts`, which turns `"1Gi"` into a number.
  *
  * @lab 4.17 Find the best volume
  */
@@ -47,7 +48,7 @@ export function bestVolume(claim: Claim, volumes: readonly Volume[]): Volume | u
   const sizeOf = (volume: Volume) => memoryBytes(volume.spec?.capacity?.storage ?? 0)
   const wanted = memoryBytes(claim.spec?.resources?.requests?.storage ?? 0)
   const large = volumes.filter((volume) => sizeOf(volume) >= wanted && !volume.metadata.deletionTimestamp)
-  const reserved = large.find((volume) => isReservedFor(volume, claim))
+  const reserved = large.find((volume) => isReservedFor(volume, claim) && hasModes(volume, claim))
   if (reserved) return reserved
   const free = large.filter(
     (volume) =>
@@ -67,21 +68,24 @@ export type BindingStep =
 
 /**
  * The next step to bind a claim to the volume that it names in `spec.volumeName`, or else to the `bestVolume`. First the
- * volume gets a `claimRef` with the uid of the claim, then the claim gets the `volumeName`; now it is `Bound`. Your function
- * is called again after each write, and after a crash between the two. So do not ask what was done last; look at what the
- * two objects say.
+ * volume gets a `claimRef` with the uid of the claim. Then the write `volumeName` gives the claim that name and the
+ * annotation `BIND_COMPLETED` (#controllers/given/volumes/claims.ts). Only now is it `Bound`. Your function is called
+ * again after each write, and after a crash between the two. So do not ask what was done last; look at what the two
+ * objects say.
  *
- * A claim is `Pending` if there is no such volume, or if the volume has a `claimRef` that does not mean this claim. But if
- * the claim was bound before, it is `Lost` instead: the data was in that volume.
- * It was bound before if it has a `volumeName` and the annotation `BIND_COMPLETED`
- * (#controllers/given/volumes/claims.ts), which the controller writes together. Users write a `volumeName` alone, to
- * ask for a certain volume. Your caller has checked that such a volume fits the claim.
+ * Users write a `volumeName` without the annotation, to ask for a certain volume. Such a claim needs both writes, too.
+ * Do not check whether a named volume fits: your caller does that before the binding, and afterwards it does not matter.
+ *
+ * A claim is `Pending` if there is no such volume, or if the volume has a `claimRef` that does not mean this claim. But a
+ * claim with the annotation was bound before, and never gets another volume, because its data was in that one. It is
+ * `Lost` in these two cases, and also if it has no `volumeName`.
  *
  * @lab 4.17 Take the next step
  */
 export function bindingStep(claim: Claim, volumes: readonly Volume[]): BindingStep {
   const { volumeName } = claim.spec ?? {}
-  const wasBound = Boolean(volumeName && claim.metadata.annotations?.[BIND_COMPLETED])
+  const wasBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined
+  if (wasBound && !volumeName) return { phase: 'Lost' }
   const volume = volumeName ? volumes.find(({ metadata }) => metadata.name === volumeName) : bestVolume(claim, volumes)
   const reference = volume?.spec?.claimRef
   if (!volume || (reference && !isReservedFor(volume, claim))) return { phase: wasBound ? 'Lost' : 'Pending' }

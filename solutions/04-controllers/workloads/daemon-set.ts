@@ -49,10 +49,11 @@ export interface DaemonPlan {
  * What to create and delete now, so that in the end each node has one working pod, as far as `fitsNode` allows, and
  * there are no others. You are called again after each change.
  *
- * - A node never gets a pod while it has another one, in whatever state. A new pod has no `spec.nodeName` until the
- *   scheduler has confirmed it, but `nodeOfPod` knows its node.
+ * - A node never gets a pod while it has another one. (If that one has ended and is also being deleted, you need not
+ *   wait for it.) A new pod has no `spec.nodeName` until the scheduler has bound it, but `nodeOfPod` knows its node.
  * - A pod that has ended (`isFinished`) never works again, and neither does one that is being deleted.
- * - If a node has several pods that could stay, the oldest one does.
+ * - If a node has several pods that could stay, a bound pod comes before one that still waits. Otherwise, the oldest
+ *   one stays.
  * - Nodes are deleted at any time. Pods that were bound to them are not your task, but nobody else removes a pod that
  *   still waits for such a node.
  * - No pod is deleted twice.
@@ -75,8 +76,9 @@ export function daemonPlan(
     const here = pods.filter((pod) => nodeOfPod(pod) === name)
     if (mayStart && here.length === 0) create.push(name)
     const living = here.filter((pod) => !isFinished(pod) && !pod.metadata.deletionTimestamp)
-    const [oldest] = living.sort((one, other) => createdMs(one) - createdMs(other))
-    unwanted.push(...here.filter((pod) => !mayStay || (pod !== oldest && (isFinished(pod) || living.includes(pod)))))
+    const oldestFirst = living.sort((one, other) => createdMs(one) - createdMs(other))
+    const staying = oldestFirst.find((pod) => pod.spec?.nodeName) ?? oldestFirst[0]
+    unwanted.push(...here.filter((pod) => !mayStay || (pod !== staying && (isFinished(pod) || living.includes(pod)))))
   }
   return { create, delete: unwanted.filter(({ metadata }) => !metadata.deletionTimestamp) }
 }

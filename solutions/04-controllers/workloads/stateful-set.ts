@@ -42,8 +42,8 @@ export interface OrderedStep {
  *
  * - A wanted pod is created or deleted only while all wanted pods below it are healthy.
  * - A surplus pod is deleted only while all wanted pods are healthy. Surplus pods leave one at a time, the highest
- *   first, whether they work or not. So wait while any surplus pod is being deleted, even if a user has deleted it.
- *   As upstream, the caller postpones the deletion of a broken surplus pod while a lower one is broken, too.
+ *   first, whether it works or not. So wait while it is being deleted. If a user has deleted a lower one, you may wait
+ *   for that one, too. As upstream, the caller postpones the deletion of a broken surplus pod while a lower one is broken.
  *
  * Example: 3 are wanted; `web-0` is starting, and `web-1` has failed. There is nothing to do yet.
  *

@@ -25,10 +25,7 @@ export function schedulerInCluster(run: (context: Context) => Promise<void>, con
   return runComponent(run, { ...context, client: withNamedBindings(context.client) })
 }
 
-/**
- * Shields green code: the big API server demands the pod's name in the Binding as well as in the path. Step 3.13 does
- * not.
- */
+/** Adds the pod's name to each Binding. The big API server demands it there as well as in the path. */
 function withNamedBindings(client: ApiClient): ApiClient {
   return {
     ...client,

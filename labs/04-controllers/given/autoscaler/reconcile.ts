@@ -72,8 +72,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   // If growth has a window, too, a pod is added only if every proposal in that window has needed it.
   const recent = history.filter(({ atMs }) => atMs > nowMs - (grow.stabilizationWindowSeconds ?? 0) * 1000)
   const ceilings = recent.map(({ replicas }) => Math.max(current, replicas))
-  // Shields green code: step 4.16 may count a proposal at the very edge of the window. Without it, a window of 0 delays
-  // nothing.
+  // A proposal at the very edge of the window is left out here, so that a window of 0 delays nothing.
   const inWindow = history.filter(({ atMs }) => atMs > nowMs - windowMs)
   const calm = Math.min(stabilized(current, inWindow, proposed, nowMs, windowMs), ...ceilings)
   const wanted = withinLimits(calm, {

@@ -9,7 +9,7 @@ import { controllerReference } from '#controllers/claims.ts'
 import { cronStep, latestDue, nextTime } from '#controllers/workloads/cron-job.ts'
 import type { CronJob, Job, Stored } from '#kit/api/objects.ts'
 import type { Action, CreateAction, Decision, DeleteAction, NoteAction } from '#kit/contracts/controllers.ts'
-import { type CronFields, parseSchedule, type Schedule } from '#kit/cron/schedule.ts'
+import { parseSchedule, type Schedule } from '#kit/cron/schedule.ts'
 import { isJobOver, jobCondition } from '../job/conditions.ts'
 import { toTime } from '../times.ts'
 import { deletion, event, note, writeStatus } from '../writes.ts'
@@ -19,7 +19,6 @@ export const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 /** Look a little after the time, so that a clock that is slightly slow does not miss it. Upstream: nextScheduleDelta. */
 const LATE_MS = 100
 const MINUTE_MS = 60_000
-const DAY_MS = 24 * 60 * MINUTE_MS
 
 export interface CronJobWorld {
   readonly cronJob: Stored<CronJob>
@@ -30,10 +29,11 @@ export interface CronJobWorld {
 
 export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decision {
   const { spec, metadata } = cronJob
+  // A Job from `kubectl create job --from` has no scheduled time. It belongs to the history, but never counts as active.
   const own = jobs.filter((job) => job.metadata.annotations?.[SCHEDULED])
   const active = own.filter((job) => !isJobOver(job) && !job.metadata.deletionTimestamp)
   const notes = finishedNotes(cronJob, jobs)
-  if (metadata.deletionTimestamp || !spec) return { actions: [...notes, ...updateStatus(cronJob, own, active)] }
+  if (metadata.deletionTimestamp || !spec) return { actions: [...notes, ...updateStatus(cronJob, jobs, active)] }
 
   const schedule = parseSchedule(spec.schedule, spec.timeZone)
   if ('problem' in schedule) {
@@ -46,7 +46,7 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
   )
   const dueMs = latestOf(schedule, lastMs, nowMs, spec.startingDeadlineSeconds)
   const step = cronStep(cronJob, active, dueMs === undefined ? undefined : freeMinute(dueMs, own))
-  // Shields green code: compares by name, because `cronStep` may return copies of the Jobs.
+  // We compare by name, because `cronStep` may return copies of the Jobs.
   const replaced = new Set(step.replace.map((job) => job.metadata.name))
   const remaining = active.filter((job) => !replaced.has(job.metadata.name))
   const nextMs = nextOf(schedule, lastMs, nowMs)
@@ -55,9 +55,9 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
       ...step.replace.map((job) => remove(cronJob, job)),
       ...(step.create && dueMs !== undefined ? [creation(cronJob, step.create, dueMs)] : []),
       ...(step.isForbidden ? [note(cronJob, 'Normal', 'JobAlreadyActive', ALREADY_ACTIVE)] : []),
-      ...oldJobs(spec, own).map((job) => remove(cronJob, job)),
+      ...oldJobs(spec, jobs).map((job) => remove(cronJob, job)),
       ...notes,
-      ...updateStatus(cronJob, own, remaining),
+      ...updateStatus(cronJob, jobs, remaining),
     ],
     ...(nextMs !== undefined && !spec.suspend && { requeueAfterMs: nextMs - nowMs + LATE_MS }),
   }
@@ -66,6 +66,8 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
 const ALREADY_ACTIVE = 'Not starting job because prior execution is running and concurrency policy is Forbid'
 
 const scheduledMs = ({ metadata }: Stored<Job>) => Date.parse(metadata.annotations?.[SCHEDULED] ?? '')
+
+const startedMs = ({ metadata, status }: Stored<Job>) => Date.parse(status?.startTime ?? metadata.creationTimestamp)
 
 /** A time of "@every" can lie within a minute. But a Job is named after the full minute, so each minute gets only one. */
 function freeMinute(dueMs: number, jobs: readonly Stored<Job>[]): number | undefined {
@@ -76,30 +78,11 @@ function freeMinute(dueMs: number, jobs: readonly Stored<Job>[]): number | undef
 type ValidSchedule = Exclude<Schedule, { problem: string }>
 
 function latestOf(schedule: ValidSchedule, sinceMs: number, nowMs: number, deadlineSeconds?: number) {
-  if ('fields' in schedule) {
-    const { fields } = schedule
-    return latestDue(fields, withinADayOfLatest(fields, sinceMs, nowMs), nowMs, deadlineSeconds)
-  }
+  if ('fields' in schedule) return latestDue(schedule.fields, sinceMs, nowMs, deadlineSeconds)
   const times = Math.floor((nowMs - sinceMs) / schedule.everyMs)
   const dueMs = sinceMs + times * schedule.everyMs
   const isTooLate = deadlineSeconds !== undefined && nowMs > dueMs + deadlineSeconds * 1000
   return times > 0 && !isTooLate ? dueMs : undefined
-}
-
-/**
- * A later `sinceMs` with the same latest time. Shields green code: step 4.12 accepts a `latestDue` that follows the
- * times by recursion, so it gets those of one day at most.
- */
-function withinADayOfLatest(fields: CronFields, sinceMs: number, nowMs: number): number {
-  let fromMs = sinceMs
-  let untilMs = nowMs
-  while (untilMs - fromMs > DAY_MS) {
-    const middleMs = Math.floor((fromMs + untilMs) / 2)
-    const nextMs = nextTime(fields, middleMs)
-    if (nextMs !== undefined && nextMs <= nowMs) fromMs = middleMs
-    else untilMs = middleMs
-  }
-  return fromMs
 }
 
 function nextOf(schedule: ValidSchedule, sinceMs: number, nowMs: number): number | undefined {
@@ -140,7 +123,7 @@ function oldJobs(spec: NonNullable<CronJob['spec']>, jobs: readonly Stored<Job>[
   const beyond = (type: string, limit: number) => {
     const finished = jobs
       .filter((job) => jobCondition(job, type)?.status === 'True' && !job.metadata.deletionTimestamp)
-      .sort((a, b) => scheduledMs(a) - scheduledMs(b))
+      .sort((a, b) => startedMs(a) - startedMs(b))
     return finished.slice(0, Math.max(0, finished.length - limit))
   }
   return [

@@ -24,8 +24,11 @@ export function daemonTolerations({ spec }: DaemonSet): Toleration[] {
   const { tolerations = [], hostNetwork } = spec?.template.spec ?? {}
   const always = hostNetwork ? [...ALWAYS_TOLERATED, ['network-unavailable', 'NoSchedule'] as const] : ALWAYS_TOLERATED
   const added = always.map(([name, effect]) => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
-  const isNew = (one: Toleration) => !tolerations.some(({ key, effect }) => key === one.key && effect === one.effect)
-  return [...tolerations, ...added.filter(isNew)]
+  // One of these replaces the same toleration of the template, so the template cannot give it an end.
+  const isSame = (one: Toleration, other: Toleration) =>
+    one.key === other.key && one.effect === other.effect && one.operator === other.operator
+  const own = tolerations.map((one) => added.find((other) => isSame(one, other)) ?? one)
+  return [...own, ...added.filter((one) => !own.includes(one))]
 }
 
 /** The node for which the pod was made. The scheduler writes `spec.nodeName` a moment later. */

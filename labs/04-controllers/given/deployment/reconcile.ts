@@ -82,13 +82,10 @@ function nextStep(rollout: Rollout, pods: readonly Stored<Pod>[]): RolloutStep {
   if (isScaled(rollout)) return scalingStep(withFormerTotals(rollout))
   if (spec?.paused) return isScaledFromZero(rollout, pods) ? scalingStep(rollout) : NOTHING
   if (spec?.strategy?.type === 'Recreate') return recreateStep(withOldOnesObserved(rollout), pods)
-  return countsPodsThatLeave(rollout.newReplicaSet) ? NOTHING : rollingUpdateStep(rollout)
+  return rollingUpdateStep(rollout)
 }
 
-/**
- * Shields green code: `proportionalSizes` is promised the annotation `max-replicas`, which an adopted ReplicaSet does
- * not have.
- */
+/** `proportionalSizes` needs the annotation `max-replicas`. An adopted ReplicaSet does not have it, so it is added here. */
 function withFormerTotals({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Rollout {
   const annotated = (replicaSet: Stored<ReplicaSet>): Stored<ReplicaSet> => {
     const { metadata } = replicaSet
@@ -105,8 +102,8 @@ function withFormerTotals({ deployment, newReplicaSet, oldReplicaSets }: Rollout
 }
 
 /**
- * Shields green code: `recreateStep` may wait for the `observedGeneration` of the old ReplicaSets, but a small controller
- * may write it only when a count changes. As upstream, Recreate relies on the counts and the pods instead.
+ * A small ReplicaSet controller may write `observedGeneration` only when a count changes, so `recreateStep` could wait for
+ * it forever. Here, the old ReplicaSets count as observed. As upstream, Recreate relies on the counts and the pods.
  */
 function withOldOnesObserved(rollout: Rollout): Rollout {
   const oldReplicaSets = rollout.oldReplicaSets.map((old) => ({
@@ -117,21 +114,13 @@ function withOldOnesObserved(rollout: Rollout): Rollout {
 }
 
 /**
- * Shields green code: `isScaled` looks only at ReplicaSets that have replicas. With Recreate, the former pods must have
- * ended first.
+ * Whether a Deployment without replicas was scaled up. `isScaled` cannot tell, because it looks only at ReplicaSets that
+ * have replicas. With Recreate, the former pods must have ended first.
  */
 function isScaledFromZero(rollout: Rollout, pods: readonly Stored<Pod>[]): boolean {
   const { deployment } = rollout
   if (replicasOf(deployment) === 0 || totalReplicas(allReplicaSets(rollout)) > 0) return false
   return deployment.spec?.strategy?.type !== 'Recreate' || pods.every(isFinished)
-}
-
-/**
- * Shields green code: a rolling update may count on each available pod of the new ReplicaSet, so after that one has
- * shrunk, the update waits until its status has followed.
- */
-function countsPodsThatLeave(replicaSet: Stored<ReplicaSet> | undefined): boolean {
-  return replicaSet !== undefined && (replicaSet.status?.availableReplicas ?? 0) > replicasOf(replicaSet)
 }
 
 /**

@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { controllerReference } from '#controllers/claims.ts'
-import { exactRevisionOf, REVISION, revisionAnnotations, sizeAnnotations } from '#controllers/deployment/revisions.ts'
+import { revisionAnnotations, sizeAnnotations } from '#controllers/deployment/revisions.ts'
 import {
   allReplicaSets,
   POD_TEMPLATE_HASH,
@@ -57,9 +57,9 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
   return allReplicaSets(rollout).flatMap((replicaSet): Action[] => {
     const { name } = replicaSet.metadata
     const isNew = replicaSet === rollout.newReplicaSet
-    // Shields green code: the tests of `proportionalSizes` accept a rounding that ends below 0, and the API server
-    // would refuse that size.
-    const size = scaleTo[name] === undefined ? undefined : Math.max(0, scaleTo[name])
+    const size = scaleTo[name]
+    const minReadySeconds = deployment.spec?.minReadySeconds ?? 0
+    const hasOtherWait = isNew && minReadySeconds !== (replicaSet.spec?.minReadySeconds ?? 0)
     const annotations = {
       ...(isNew ? annotationsOfNew(rollout) : replicaSet.metadata.annotations),
       ...(size !== undefined && sizeAnnotations(deployment)),
@@ -70,7 +70,7 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
       spec: {
         ...replicaSet.spec!,
         ...(size !== undefined && { replicas: size }),
-        ...(isNew && deployment.spec?.minReadySeconds && { minReadySeconds: deployment.spec.minReadySeconds }),
+        ...(hasOtherWait && { minReadySeconds }),
       },
     }
     if (
@@ -85,16 +85,8 @@ export function updateReplicaSets(rollout: Rollout, { scaleTo }: RolloutStep): A
   })
 }
 
-/**
- * Shields green code: `revisionAnnotations` may count with `revisionOf`, which rounds huge revisions, so those are
- * counted here.
- */
 function annotationsOfNew({ deployment, newReplicaSet, oldReplicaSets }: Rollout): Record<string, string> {
-  const annotations = revisionAnnotations(deployment, newReplicaSet, oldReplicaSets)
-  const revision = oldReplicaSets
-    .map((old) => exactRevisionOf(old) + 1n)
-    .reduce((highest, next) => (next > highest ? next : highest), exactRevisionOf(newReplicaSet ?? {}))
-  return revision > Number.MAX_SAFE_INTEGER ? { ...annotations, [REVISION]: String(revision) } : annotations
+  return revisionAnnotations(deployment, newReplicaSet, oldReplicaSets)
 }
 
 function scalingNote(deployment: Stored<Deployment>, name: string, from: number, to: number): EventNote | undefined {

@@ -56,7 +56,7 @@ function reconcileFamily(world: EndpointSliceWorld, addressType: string): Action
   const selected = withAddressOf(addressType, selectedPods(service, pods)).map(withSidecarsAsContainers)
   const labels = { ...serviceLabels(service), [SERVICE_NAME]: service.metadata.name, [MANAGED_BY]: OUR_NAME }
   const plan = recycle(packSlices(portGroups(service, selected, zones), slices))
-  // Shields green code: compares by name, because a plan may contain copies of the slices.
+  // We compare by name, because a plan may contain copies of the slices.
   const planned = new Set(
     [...plan.update.map(({ slice }) => slice), ...plan.delete].map(({ metadata }) => metadata.name),
   )
@@ -96,18 +96,12 @@ function withAddressOf(family: string, pods: readonly Stored<Pod>[]): Stored<Pod
   })
 }
 
-/**
- * Shields green code: `packSlices` is promised lists by its types, but upstream's API server sends `null` for an empty
- * one.
- */
+/** `packSlices` expects lists, but upstream's API server sends `null` for an empty one. */
 function withLists(slice: Stored<EndpointSlice>): Stored<EndpointSlice> {
   return { ...slice, endpoints: slice.endpoints ?? [], ports: slice.ports ?? [] }
 }
 
-/**
- * Shields green code: `targetPort` looks for a name "in any container", so it finds the sidecars in `spec.containers`,
- * too.
- */
+/** Moves the sidecars to `spec.containers`, so that `targetPort` finds their ports, and none of other init containers. */
 function withSidecarsAsContainers(pod: Stored<Pod>): Stored<Pod> {
   if (!pod.spec?.initContainers) return pod
   return { ...pod, spec: { ...pod.spec, containers: lastingContainers(pod), initContainers: [] } }

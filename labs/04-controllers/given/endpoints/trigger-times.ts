@@ -3,7 +3,8 @@
  * into the annotation `endpoints.kubernetes.io/last-change-trigger-time`. So kube-proxy can measure how long it took
  * until its rules were updated. Given.
  *
- * Source: kubernetes `staging/src/k8s.io/endpointslice/trigger_time_tracker.go`; SLI "network programming latency".
+ * Source: kubernetes `staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go`;
+ * SLI "network programming latency".
  */
 import type { ObjectMeta, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { podCondition } from '../pods.ts'

@@ -35,7 +35,7 @@ export function startGarbageCollector(context: ControllerContext): Controller {
     if (!world) return LATER
     // A dependent that is found later would be deleted: its owner is gone.
     if (isOrphaning(live) && graph.unread.length > 0) throw new Error(`cannot list ${graph.unread.join(', ')} yet`)
-    // Shields green code: step 4.8 may send its writes together, and is promised that they are carried out in order.
+    // The writes must be carried out in order, even if the decision groups them.
     const actions = withoutCircle(world, oneByOne(reconcileGarbage(world).actions))
     return { actions: actions.map((action) => withoutStrategicMerge(action, graph)) }
   }

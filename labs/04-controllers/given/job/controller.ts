@@ -9,7 +9,7 @@ import { PodFailureBackoff } from './backoff.ts'
 import { isTracked } from './pods.ts'
 import { reconcileJob } from './reconcile.ts'
 
-/** News of pods wait so long, so that the pods that end together make one write. Upstream: SyncJobBatchPeriod. */
+/** News of pods wait so long, so that the pods that end together make one write. Upstream: syncJobBatchPeriod. */
 const BATCH_MS = 1_000
 /** When the cache does not show the last status write yet. */
 const CATCH_UP_MS = 10

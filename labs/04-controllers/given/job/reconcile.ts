@@ -43,9 +43,7 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
   const active = claims.claimed.filter(isActive)
   const done = completedIndexes(job, claims.claimed)
   const { succeeded, failed } = totals(job, claims.claimed, done)
-  // Shields green code: step 4.11 need not expect more successes than completions, for which it may answer with a
-  // negative number.
-  const wanted = Math.max(0, podsWanted(job, active.length, succeeded))
+  const wanted = podsWanted(job, active.length, succeeded)
   const counts = { active: Math.min(active.length, wanted), succeeded, failed }
   const failedOnes = failedIndexes(job, claims.claimed)
   // The deadline of a Job that is resumed counts from now.
@@ -62,7 +60,7 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
   const needed = active.filter((pod) => !surplus.includes(pod))
   const tooMany = Math.max(0, Math.min(needed.length - counts.active, MAX_AT_ONCE))
   const excess = [...surplus, ...podsToDelete(needed, tooMany)]
-  // Shields green code: compares by name, because `podsToDelete` may return copies of the pods.
+  // We compare by name, because `podsToDelete` may return copies of the pods.
   const leaving = new Set(excess.map((pod) => pod.metadata.name))
   const remaining = active.filter((pod) => !leaving.has(pod.metadata.name))
 

@@ -65,7 +65,7 @@ function waitFor(
   { namespace, contents, nowMs }: NamespaceWorld,
   { actions }: Decision,
 ): Action[] {
-  // Shields green code: step 4.8 may send its deletions together.
+  // The decision may group its deletions, so we take the groups apart first.
   const deletions = oneByOne(actions).filter((action) => action.do === 'delete')
   const status = remainingStatus(namespace, [...contents, ...left], nowMs, problems)
   return [...deletions, ...writeStatus('namespaces', namespace, status)]

@@ -1,8 +1,8 @@
 /** The shells around `reconcileNode` and `reconcileEviction`. */
 
+import { evictionTimeMs } from '#controllers/nodes/eviction.ts'
 import { type Heartbeat, nodeCondition } from '#controllers/nodes/heartbeat.ts'
-import { type Node, objectKey, type Pod, type Stored, type Taint } from '#kit/api/objects.ts'
-import { isSameJson } from '#kit/api/same-json.ts'
+import { type Node, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Timer } from '#kit/contracts/clock.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { note } from '../writes.ts'
@@ -99,26 +99,22 @@ export function startNodeLifecycleController(context: ControllerContext, options
   }
 }
 
-export function startTaintEvictionController(context: ControllerContext): Controller {
+export function startTaintEvictionController(context: ControllerContext, evictionTime = evictionTimeMs): Controller {
   const [nodes, pods] = context.informers.all('nodes', 'pods')
-  /** Pod → the taints it was seen under, when first, and whether they will evict it. */
-  const seen = new Map<string, { taints: Taint[]; sinceMs: number; isDue: boolean }>()
+  /** The timers by the pod's key. As upstream, they exist only in memory. */
+  const timers = new Map<string, { uid: string; timerMs: number }>()
 
   const controller = createController(context, 'taint-eviction-controller', [nodes, pods], async (key) => {
     const pod = pods.get(key)
-    const before = seen.get(key)
-    seen.delete(key)
+    const timer = timers.get(key)
+    timers.delete(key)
     if (!pod) return undefined
-    const node = nodes.get(pod.spec?.nodeName ?? '')
-    const taints = (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
-    const nowMs = context.clock.now()
-    // Shields green code: compares by content, because `wantedTaints` may write the fields of the same taints in
-    // another order.
-    const sinceMs = before && isSameJson(before.taints, taints) ? before.sinceMs : nowMs
-    const { actions, requeueAfterMs } = reconcileEviction({ pod, node, seenMs: sinceMs, nowMs })
-    const isDue = requeueAfterMs !== undefined
-    if (taints.length > 0) seen.set(key, { taints, sinceMs, isDue })
-    const isCancelled = before?.isDue && !isDue && actions.length === 0 && !pod.metadata.deletionTimestamp
+    const { uid, deletionTimestamp } = pod.metadata
+    const runningMs = timer?.uid === uid ? timer.timerMs : undefined
+    const world = { pod, node: nodes.get(pod.spec?.nodeName ?? ''), timerMs: runningMs, nowMs: context.clock.now() }
+    const { actions, timerMs, requeueAfterMs } = reconcileEviction(world, evictionTime)
+    if (timerMs !== undefined) timers.set(key, { uid, timerMs })
+    const isCancelled = runningMs !== undefined && timerMs === undefined && !deletionTimestamp
     return {
       actions: isCancelled
         ? [note(pod, 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`)]

@@ -66,7 +66,7 @@ function startsEviction({ spec }: Node, wanted: readonly Taint[] = []): boolean 
 function withoutEviction({ spec }: Node, wanted: readonly Taint[] | undefined): readonly Taint[] | undefined {
   const current = spec?.taints ?? []
   const allowed = wanted?.filter((taint) => !evicts(taint))
-  // Shields green code: compares by content, because `wantedTaints` may return copies of the taints that stay.
+  // We compare by content, because `wantedTaints` may return copies of the taints that stay.
   return isSameJson(allowed, current) ? undefined : allowed
 }
 
@@ -106,20 +106,26 @@ function taintPatch(node: Stored<Node>, taints: readonly object[]): Action {
 export interface EvictionWorld {
   readonly pod: Stored<Pod>
   readonly node: Stored<Node> | undefined
-  /** When the pod was first seen together with the present taints of its node. */
-  readonly seenMs: number
+  /** When the pod's timer ends, if one is running. */
+  readonly timerMs?: number | undefined
   readonly nowMs: number
 }
 
-export function reconcileEviction({ pod, node, seenMs, nowMs }: EvictionWorld): Decision {
+/** The result has the `timerMs` for the next call. Without it, the pod has no timer. */
+export function reconcileEviction(
+  { pod, node, timerMs = Number.POSITIVE_INFINITY, nowMs }: EvictionWorld,
+  evictionTime = evictionTimeMs,
+): Decision & { timerMs?: number } {
   if (!node || pod.metadata.deletionTimestamp) return { actions: [] }
-  const dueMs = evictionTimeMs(pod, node.spec?.taints ?? [], seenMs)
-  if (dueMs === undefined) return { actions: [] }
-  if (dueMs > nowMs) return { actions: [], requeueAfterMs: dueMs - nowMs }
+  const endMs = evictionTime(pod, node.spec?.taints ?? [], nowMs)
+  if (endMs === undefined) return { actions: [] }
+  const dueMs = Math.min(endMs, timerMs)
+  if (dueMs > nowMs) return { actions: [], timerMs: dueMs, requeueAfterMs: dueMs - nowMs }
   const { namespace, name, uid } = pod.metadata
   const why = { reason: 'DeletionByTaintManager', message: 'Taint manager: deleting due to NoExecute taint' }
   const message = `Marking for deletion Pod ${namespace}/${name}`
   return {
+    timerMs: dueMs,
     actions: [
       note(pod, 'Normal', 'TaintManagerEviction', message),
       markDisrupted(pod, why, nowMs),

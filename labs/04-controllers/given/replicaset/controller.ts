@@ -9,7 +9,6 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { hasReason } from '#kit/api/status-error.ts'
-import type { Action } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import type { Executor } from '../framework/executor.ts'
@@ -43,9 +42,8 @@ export function startReplicaSetController(
       expectationsMet: expectations.met(key, nowMs),
       nowMs,
     })
-    const actions = decision.actions.map((action) => withItsResource(action, resource))
     try {
-      await performExpecting({ expectations, executor, clock: context.clock }, key, actions)
+      await performExpecting({ expectations, executor, clock: context.clock }, key, decision.actions)
     } catch (error) {
       // The failed write has kept the status from being written, so we report the failure there.
       if (!hasReason(error, 'Conflict')) await reportFailure(owner, executor, describeError(error))
@@ -91,13 +89,4 @@ export function startReplicaSetController(
     if (previousKey && previousKey !== key) controller.loop.enqueue(previousKey)
   })
   return controller
-}
-
-/**
- * Shields green code: step 4.3 accepts its writes with any `resource`, so this sends the patches to pods, and the
- * status to the owner.
- */
-function withItsResource(action: Action, ofOwner: ReplicatorResource): Action {
-  if (action.do !== 'patch' && action.do !== 'update') return action
-  return { ...action, resource: action.subresource === 'status' ? ofOwner : 'pods' }
 }

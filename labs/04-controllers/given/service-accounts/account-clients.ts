@@ -4,7 +4,7 @@
  *
  * The API server has the roles of these accounts from the start; the accounts themselves are created here.
  *
- * Source: kubernetes `pkg/controller/clientbuilder` (DynamicControllerClientBuilder).
+ * Source: kubernetes `staging/src/k8s.io/controller-manager/pkg/clientbuilder` (DynamicControllerClientBuilder).
  */
 import type { ServiceAccount } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

@@ -1,7 +1,6 @@
 /**
- * Shields green code: the small Deployment controller gives up an old pod only when a new one is ready. On full nodes
- * it would wait for ever, where Kubernetes goes on. So if a new pod fits on no node, old pods go first, as far as the
- * strategy allows.
+ * The small Deployment controller gives up an old pod only when a new one is ready. On full nodes it would wait forever,
+ * where Kubernetes goes on. So if a new pod fits on no node, old pods go first, as far as the strategy allows.
  *
  * Source: kubernetes `pkg/controller/deployment/rolling.go` (scaleDownOldReplicaSetsForRollingUpdate).
  */

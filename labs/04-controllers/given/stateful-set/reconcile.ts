@@ -97,9 +97,8 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
 }
 
 /**
- * Shields green code: `orderedStep` may list all wanted ordinals, and a user may ask for two billion. So it sees only
- * the lowest ones, among which at least `MAX_AT_ONCE` pods are missing. The higher ones get their turn when those pods
- * exist.
+ * `orderedStep` may list all wanted ordinals, and a user may ask for two billion. So it sees only the lowest ones, among
+ * which at least `MAX_AT_ONCE` pods are missing. The higher ones get their turn when those pods exist.
  */
 function nextStep(set: Stored<StatefulSet>, members: readonly Member[]): OrderedStep {
   const replicas = members.length + MAX_AT_ONCE
@@ -124,7 +123,7 @@ function isWanted({ spec }: StatefulSet, ordinal: number): boolean {
  * Source: `stateful_set_control.go` (processCondemned).
  */
 function mayLeave(set: StatefulSet, members: readonly Member[], pod: Stored<Pod>): boolean {
-  // Shields green code: compares by name, because `orderedStep` may return copies of the pods.
+  // We compare by name, because `orderedStep` may return copies of the pods.
   const leaving = members.find((member) => member.pod.metadata.name === pod.metadata.name)
   if (!leaving || leaving.isAvailable || isWanted(set, leaving.ordinal)) return true
   if (set.spec?.podManagementPolicy === 'Parallel') return true

@@ -14,14 +14,18 @@ export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 const IS_DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class'
 
-/** Whether the volume has the access modes, the volume mode and the labels that the claim asks for. */
-export function offers({ spec, metadata }: Stored<PersistentVolume>, claim: Stored<PersistentVolumeClaim>): boolean {
-  const { accessModes = [], volumeMode = 'Filesystem', selector } = claim.spec ?? {}
+/** Whether the volume has the access modes and the volume mode that the claim asks for. */
+export function hasModes({ spec }: Stored<PersistentVolume>, claim: Stored<PersistentVolumeClaim>): boolean {
+  const { accessModes = [], volumeMode = 'Filesystem' } = claim.spec ?? {}
   return (
-    accessModes.every((mode) => spec?.accessModes?.includes(mode)) &&
-    (spec?.volumeMode ?? 'Filesystem') === volumeMode &&
-    (!selector || matchesLabelSelector(selector, metadata.labels))
+    accessModes.every((mode) => spec?.accessModes?.includes(mode)) && (spec?.volumeMode ?? 'Filesystem') === volumeMode
   )
+}
+
+/** Whether the volume has those modes, and also the labels that the claim asks for. */
+export function offers(volume: Stored<PersistentVolume>, claim: Stored<PersistentVolumeClaim>): boolean {
+  const selector = claim.spec?.selector
+  return hasModes(volume, claim) && (!selector || matchesLabelSelector(selector, volume.metadata.labels))
 }
 
 /** The class of claims that name none. If there are several defaults, the newest one counts. */

@@ -5,7 +5,7 @@
  * provisionClaim).
  */
 import { isDeepStrictEqual } from 'node:util'
-import { type BindingStep, bindingStep, isReservedFor } from '#controllers/volumes/binding.ts'
+import { bindingStep, isReservedFor } from '#controllers/volumes/binding.ts'
 import type {
   Node,
   ObjectMeta,
@@ -46,25 +46,22 @@ export function reconcileClaim(world: ClaimWorld): Action[] {
   }
   const isDelayed = classOf(world)?.volumeBindingMode === 'WaitForFirstConsumer'
   const candidates = isDelayed && !spec?.volumeName ? volumes.filter((one) => mayWait(one, world)) : volumes
-  const step = stepOfPair(claim, volumes) ?? bindingStep(claim, candidates)
+  const step = bindingStep(claim, candidates)
   if ('write' in step) return bind(claim, step.volume, step.write)
   if (step.phase === 'Bound') {
     const { accessModes, capacity } = step.volume.spec ?? {}
     return updateStatus(claim, { phase: 'Bound', accessModes, capacity: { storage: capacity?.storage ?? '0' } })
   }
   if (step.phase === 'Lost') {
-    const problem = 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'
+    const what = spec?.volumeName ? 'its PersistentVolume' : 'reference to PersistentVolume'
+    const problem = `Bound claim has lost ${what}. Data on the volume is lost!`
     const lost = updateStatus(claim, { phase: 'Lost' })
     return lost.length > 0 ? [...lost, note(claim, 'Warning', 'ClaimLost', problem)] : []
   }
   return metadata.deletionTimestamp || spec?.volumeName ? [] : provision(world, isDelayed)
 }
 
-/**
- * Why a new claim cannot get the free volume that it names, in upstream's words. Its selector does not count.
- *
- * Shields green code: `bindingStep` need not check whether such a volume fits.
- */
+/** Why a new claim cannot get the free volume that it names, in upstream's words. Its selector does not count. */
 function mismatchOfNamedVolume({ spec = {}, metadata }: Claim, volumes: readonly Volume[]): string | undefined {
   const volume = volumes.find((one) => one.metadata.name === spec.volumeName)
   if (!volume || volume.spec?.claimRef || metadata.annotations?.[BIND_COMPLETED]) return undefined
@@ -76,16 +73,6 @@ function mismatchOfNamedVolume({ spec = {}, metadata }: Claim, volumes: readonly
   if (volumeMode !== (spec.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode'
   if (spec.accessModes?.some((mode) => !accessModes.includes(mode))) return 'incompatible accessMode'
   return undefined
-}
-
-/**
- * Shields green code: a claim and a volume that name each other are `Bound`, even if the volume is being deleted or has
- * become too small, and the claim gets the annotation by which `bindingStep` is promised to recognize a lost volume.
- */
-function stepOfPair({ spec, metadata }: Claim, volumes: readonly Volume[]): BindingStep | undefined {
-  const volume = volumes.find((one) => one.metadata.name === spec?.volumeName)
-  if (!volume || volume.spec?.claimRef?.uid !== metadata.uid) return undefined
-  return metadata.annotations?.[BIND_COMPLETED] ? { phase: 'Bound', volume } : { write: 'volumeName', volume }
 }
 
 const classOf = ({ claim, classes }: ClaimWorld) =>

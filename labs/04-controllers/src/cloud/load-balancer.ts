@@ -5,7 +5,7 @@
  * Guarantee: for a Service of type LoadBalancer, `status.loadBalancer.ingress` lists the InternalIP of each node that
  * may get traffic. For other types it is empty.
  *
- * Source: cloud-provider `controllers/service/controller.go` (needsCleanup, nodeConditionPredicates).
+ * Source: cloud-provider `controllers/service/controller.go` (needsCleanup, stableNodeSetPredicates).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Node, Service, Stored } from '#kit/api/objects.ts'

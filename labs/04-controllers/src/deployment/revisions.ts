@@ -27,7 +27,7 @@ export function revisionOf(object: { metadata?: { annotations?: Record<string, s
   return Number.parseInt(object.metadata?.annotations?.[REVISION] ?? '', 10) || 0
 }
 
-/** The same, also exact for the huge revisions that other programs may write. You may use either. Given. */
+/** The same, also exact for the huge revisions that other programs may write. Given. */
 export function exactRevisionOf(object: { metadata?: { annotations?: Record<string, string> } }): bigint {
   const text = object.metadata?.annotations?.[REVISION] ?? ''
   return /^\d+$/.test(text) ? BigInt(text) : 0n

@@ -44,7 +44,8 @@ export function newReplicaSetSize(rollout: Rollout): number {
  * - It counts on a new pod only when that is available (`status.availableReplicas`, which is missing if it is 0).
  * - No available pod is stopped if a broken one could go in its place. A ReplicaSet that shrinks deletes its own broken
  *   pods first. Where you still have a choice, the oldest ReplicaSet shrinks first.
- * - The status of a ReplicaSet lags behind its spec: it may count more available pods than the spec asks for.
+ * - The status of a ReplicaSet lags behind its spec: it may count more available pods than the spec asks for. Do not
+ *   count on those. While an old ReplicaSet has such a status, you may also wait, as Kubernetes does.
  *
  * Example: 4 replicas, none may be unavailable, and 1 new pod is available. `old-1` has 2 available pods. `old-2` has 2
  * pods, of which 1 is broken. The answer is `{ 'old-2': 1 }`.

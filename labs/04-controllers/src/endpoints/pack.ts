@@ -29,9 +29,9 @@ export interface SlicePlan {
  *
  * A group lists its endpoints in any order. The controller may have been killed between any two writes of a plan.
  *
- * Rules of Kubernetes: a new endpoint goes into the fullest slice that has room, not counting the endpoints that are
- * being removed from it. No slice is empty, but a group without endpoints has exactly one: it says "this Service has no
- * endpoints".
+ * A new endpoint goes into the fullest slice that has room, not counting the endpoints that are being removed from it.
+ * (Kubernetes saves some writes with a longer rule, which the guide describes. You may use that one instead.) No slice is
+ * empty, but a group without endpoints has exactly one: it says "this Service has no endpoints".
  *
  * Example: 200 endpoints fill two slices, and the first pod is deleted. The plan has one write, and not two.
  *

@@ -54,7 +54,10 @@ export function reconcileGarbage(world: GarbageWorld): Decision {
  * `waiting`.
  *
  * An owner that is `waiting` must outlive everything below it, at any depth: a Deployment is gone only after the pods
- * of its ReplicaSets. Delete in the Foreground only where this rule requires it, and otherwise in the Background.
+ * of its ReplicaSets. Delete in the Foreground where this rule requires it.
+ *
+ * Otherwise, the object's own finalizers choose the policy, because a user may have set `ORPHAN` or `FOREGROUND` in
+ * advance. Without either, delete in the Background.
  *
  * Given to use: `forgetOwners` and `deletion`, below.
  *
@@ -106,7 +109,10 @@ export function orphanDependents({ item, dependents }: GarbageWorld): Action[] {
 }
 
 /** Deletes the item, if it still has this uid. Given. */
-export function deletion({ resource, metadata }: GarbageItem, propagationPolicy: 'Foreground' | 'Background'): Action {
+export function deletion(
+  { resource, metadata }: GarbageItem,
+  propagationPolicy: 'Foreground' | 'Background' | 'Orphan',
+): Action {
   const { namespace, name, uid } = metadata
   return { do: 'delete', resource, namespace, name, options: { propagationPolicy, preconditions: { uid } } }
 }

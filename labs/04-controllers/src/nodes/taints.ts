@@ -47,14 +47,15 @@ export function isOurs({ key, effect }: Taint): boolean {
  *
  * - While a problem lasts, no new pods come to the node. When the problem is over, the taints for that problem are
  *   removed.
- * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but not until a second check finds the same problem.
- *   If one of these two problems replaces the other, the count of checks begins again.
+ * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, at the latest when a second check finds the same problem.
+ * - Without a `NoExecute` taint, the evictions on a node are cancelled. So if one of these two problems replaces the
+ *   other, its `NoExecute` taint replaces the other's in the same check.
  * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.
- * - Each new taint has a `timeAdded` of now (`toTime`). A pod's `tolerationSeconds` count from that time, and a later
- *   check must not restart that countdown.
+ * - Each new taint has a `timeAdded` of now (`toTime`). A taint that stays is not changed.
  * - Taints that are not ours (`isOurs`) stay. Taints keep their order, and new ones come last.
  *
  * Example: a node becomes unreachable. Three checks return `[NoSchedule]`, `[NoSchedule, NoExecute]` and undefined.
+ * You may also add both taints at the first check, since Kubernetes does not wait for one before it adds the other.
  *
  * Given to use: `toTime` (#controllers/given/times.ts).
  *

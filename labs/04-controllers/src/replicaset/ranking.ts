@@ -22,7 +22,7 @@ const PHASE_ORDER = ['Pending', 'Unknown', 'Running']
  * 4. has the lower deletion cost,
  * 5. is on a node with more of the `neighbours`,
  * 6. has been ready for a shorter time,
- * 7. has more container restarts,
+ * 7. has more restarts of a container, and then of a sidecar,
  * 8. was created later.
  *
  * @param neighbours all pods of the same Deployment, so that a rollout leaves its pods on different nodes
@@ -46,6 +46,7 @@ export function podsToDelete(
     -(onNode.get(pod.spec?.nodeName ?? '') ?? 0),
     -(readySinceMs(pod) ?? 0),
     -mostRestarts(pod),
+    -mostSidecarRestarts(pod),
     -Date.parse(pod.metadata.creationTimestamp),
   ]
   const ranked = pods.map((pod) => ({ pod, ranks: ranks(pod) }))
@@ -62,6 +63,13 @@ export function deletionCost(pod: Pod): number {
 /** The number of restarts of the container that has restarted most often. */
 export function mostRestarts(pod: Pod): number {
   return Math.max(0, ...(pod.status?.containerStatuses ?? []).map((status) => status.restartCount))
+}
+
+/** The same for the sidecars: the init containers that keep running. */
+function mostSidecarRestarts({ spec, status }: Pod): number {
+  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? []
+  const statuses = status?.initContainerStatuses?.filter(({ name }) => sidecars.some((one) => one.name === name)) ?? []
+  return Math.max(0, ...statuses.map(({ restartCount }) => restartCount))
 }
 
 /**

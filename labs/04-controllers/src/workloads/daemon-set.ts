@@ -46,10 +46,11 @@ export interface DaemonPlan {
  * What to create and delete now, so that in the end each node has one working pod, as far as `fitsNode` allows, and
  * there are no others. You are called again after each change.
  *
- * - A node never gets a pod while it has another one, in whatever state. A new pod has no `spec.nodeName` until the
- *   scheduler has confirmed it, but `nodeOfPod` knows its node.
+ * - A node never gets a pod while it has another one. (If that one has ended and is also being deleted, you need not
+ *   wait for it.) A new pod has no `spec.nodeName` until the scheduler has bound it, but `nodeOfPod` knows its node.
  * - A pod that has ended (`isFinished`) never works again, and neither does one that is being deleted.
- * - If a node has several pods that could stay, the oldest one does.
+ * - If a node has several pods that could stay, a bound pod comes before one that still waits. Otherwise, the oldest
+ *   one stays.
  * - Nodes are deleted at any time. Pods that were bound to them are not your task, but nobody else removes a pod that
  *   still waits for such a node.
  * - No pod is deleted twice.

@@ -13,11 +13,11 @@ import type { Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
 /**
  * The old pods of a DaemonSet to delete now: as many as possible, and each only once.
  *
- * The update may leave at most `maxUnavailable` nodes without a working pod. That includes the nodes whose pods are
- * still being replaced because of earlier calls. A pod that is being deleted counts as such a node, whoever has deleted
- * it. An old pod that is simply broken is not the fault of the update, and nobody would miss it.
+ * Deleting a working pod must not leave more than `maxUnavailable` nodes without one. Every pod that is not available or
+ * is being deleted counts as such a node, whatever its version and whatever the cause. An old pod that is broken is
+ * always replaced, because nobody would miss it.
  *
- * Example: 1 may be unavailable. Of three old pods, two are broken. All three are deleted.
+ * Example: 1 may be unavailable. Of three old pods, two are broken. These two are deleted, and the third one stays.
  *
  * @param pods all pods of the DaemonSet, also those that are being deleted
  *

@@ -1,6 +1,6 @@
 import { evictionTimeMs } from '#controllers/nodes/eviction.ts'
 import { conditionsWhenSilent, type Heartbeat, observeHeartbeat } from '#controllers/nodes/heartbeat.ts'
-import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
+import { NOT_READY, UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
 import type { Taint } from '#kit/api/objects.ts'
 import type { Bar, FigureDemo } from '#testing/demo.ts'
 import { ago, NOW_MS, node, pod } from '../support/objects.ts'
@@ -11,7 +11,12 @@ const RENEW_SECONDS = 10
 const WATCHED_SECONDS = 120
 const TOLERATION_SECONDS = 300
 const HOUR_SECONDS = 3600
-const tolerations = [{ key: UNREACHABLE, operator: 'Exists', tolerationSeconds: TOLERATION_SECONDS }]
+const FLAP_SECONDS = 120
+const tolerations = [NOT_READY, UNREACHABLE].map((key) => ({
+  key,
+  operator: 'Exists',
+  tolerationSeconds: TOLERATION_SECONDS,
+}))
 const shop = pod('shop', { spec: { tolerations } })
 
 interface Machine {
@@ -76,7 +81,7 @@ export const noLease: FigureDemo = {
 export const deadNode: FigureDemo = {
   about: `A node has just become Unknown. The shop's pod on it tolerates that for ${TOLERATION_SECONDS} seconds.`,
   lanes: ['time', 'what happens'],
-  tests: ['first NoSchedule, at the next check NoExecute', 'happens tolerationSeconds after the taint was added'],
+  tests: ['first NoSchedule, at the next check NoExecute', 'happens tolerationSeconds after seenMs'],
   play(show) {
     const { changes, evictedAt } = followUnreachableNode({ noneReady: false })
     for (const cells of changes) show({ cells })
@@ -84,9 +89,10 @@ export const deadNode: FigureDemo = {
       show({ cells: ['1 hour', 'the pod has not been evicted'], harm: true })
       return "An hour later, the shop's pod on the dead node has no replacement."
     }
-    const dueAt = CHECK_SECONDS + TOLERATION_SECONDS
-    show({ cells: [`${evictedAt} s`, 'the pod is evicted'], harm: evictedAt !== dueAt })
-    return `The pod may stay for ${dueAt} seconds, and is evicted after ${evictedAt}.`
+    // The taint NoExecute may come at the first check, or at the second.
+    const harm = evictedAt < TOLERATION_SECONDS || evictedAt > CHECK_SECONDS + TOLERATION_SECONDS
+    show({ cells: [`${evictedAt} s`, 'the pod is evicted'], harm })
+    return `The pod tolerates the taint for ${TOLERATION_SECONDS} seconds, and is evicted after ${evictedAt}.`
   },
 }
 
@@ -103,18 +109,38 @@ export const allSilent: FigureDemo = {
   },
 }
 
-export const restartedController: FigureDemo = {
-  about: `The shop's pod tolerates a dead node for ${TOLERATION_SECONDS} seconds. The controller restarts in that time.`,
+export const flappingNode: FigureDemo = {
+  about: `A node changes between Unknown and not ready every ${FLAP_SECONDS} seconds. The shop's pod is on it.`,
   lanes: ['time', 'what happens'],
-  tests: ['happens tolerationSeconds after the taint was added'],
+  tests: ['change when an unreachable node reports that it is not ready'],
   play(show) {
-    show({ cells: ['0 s', 'the node gets the taint NoExecute'] })
-    show({ cells: ['200 s', 'the new controller sees the taint'] })
-    const dueMs = evictionTimeMs(shop, [{ key: UNREACHABLE, effect: 'NoExecute', timeAdded: ago(0) }], NOW_MS + 200_000)
-    const time = dueMs === undefined ? 'never' : `${(dueMs - NOW_MS) / 1000} s`
+    const { changes, evictedAt } = followUnreachableNode({ noneReady: false, flaps: true })
+    for (const cells of changes) show({ cells })
+    if (evictedAt === undefined) {
+      show({ cells: ['1 hour', 'the pod has not been evicted'], harm: true })
+      return "An hour later, the shop's pod on the broken node has no replacement."
+    }
+    show({ cells: [`${evictedAt} s`, 'the pod is evicted'] })
+    return `The pod is evicted after ${evictedAt} seconds.`
+  },
+}
+
+export const oldTaint: FigureDemo = {
+  about: `A new pod of the shop comes to a node with an old taint, which it tolerates for ${TOLERATION_SECONDS} seconds.`,
+  lanes: ['time', 'what happens'],
+  tests: ['happens tolerationSeconds after seenMs'],
+  play(show) {
+    show({ cells: ['an hour ago', 'the node gets the taint NoExecute'] })
+    show({ cells: ['0 s', 'the controller sees the new pod'] })
+    const dueMs = evictionTimeMs(
+      shop,
+      [{ key: UNREACHABLE, effect: 'NoExecute', timeAdded: ago(HOUR_SECONDS) }],
+      NOW_MS,
+    )
+    const time = dueMs === undefined ? 'never' : `${Math.max(0, dueMs - NOW_MS) / 1000} s`
     show({ cells: [time, 'the pod is evicted'], harm: dueMs !== NOW_MS + TOLERATION_SECONDS * 1000 })
     if (dueMs === undefined) return "The shop's pod on the dead node gets no replacement."
-    return `The shop's pod is due to be replaced after ${TOLERATION_SECONDS} s, and is replaced after ${time}.`
+    return `The shop's pod may stay for ${TOLERATION_SECONDS} s, and is evicted after ${time}.`
   },
 }
 
@@ -172,21 +198,22 @@ function verdictBar(verdicts: readonly boolean[]): Bar {
 }
 
 /** Checks a node for an hour. Returns rows for the first changes of its taints, and the second of the eviction. */
-function followUnreachableNode({ noneReady }: { noneReady: boolean }): { changes: string[][]; evictedAt?: number } {
+function followUnreachableNode({ noneReady = false, flaps = false }): { changes: string[][]; evictedAt?: number } {
   const changes: string[][] = []
   let taints: readonly Taint[] = []
-  let seenMs = NOW_MS
+  let timerMs: number | undefined
   for (let seconds = 0; seconds <= HOUR_SECONDS; seconds += CHECK_SECONDS) {
     const nowMs = NOW_MS + seconds * 1000
-    const written = wantedTaints(node('node-1', 'Unknown', { spec: { taints } }), noneReady, nowMs)
+    const ready = flaps && Math.floor(seconds / FLAP_SECONDS) % 2 === 1 ? 'False' : 'Unknown'
+    const written = wantedTaints(node('node-1', ready, { spec: { taints } }), noneReady, nowMs)
     if (written) {
       taints = written
-      seenMs = nowMs
       const effects = taints.map(({ effect }) => effect).join(', ')
       if (changes.length < 4) changes.push([`${seconds} s`, `taints: ${effects || 'none'}`])
     }
-    const dueMs = evictionTimeMs(shop, taints, seenMs)
-    if (dueMs !== undefined && dueMs <= nowMs) return { changes, evictedAt: seconds }
+    const dueMs = evictionTimeMs(shop, taints, nowMs)
+    timerMs = dueMs === undefined ? undefined : Math.min(dueMs, timerMs ?? dueMs)
+    if (timerMs !== undefined && timerMs <= nowMs) return { changes, evictedAt: seconds }
   }
   return { changes }
 }

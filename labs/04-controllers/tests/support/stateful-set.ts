@@ -21,7 +21,8 @@ export function member(ordinal: number, traits: MemberTraits = {}): Member {
   const { phase = 'Running', isLeaving = false, isUpdated = true } = traits
   const metadata = isLeaving ? { deletionTimestamp: ago(5) } : {}
   const isAvailable = traits.isAvailable ?? phase === 'Running'
-  return { ordinal, pod: pod(`web-${ordinal}`, { phase, node: 'n1', metadata }), isUpdated, isAvailable }
+  const readyFor = isAvailable ? 60 : undefined
+  return { ordinal, pod: pod(`web-${ordinal}`, { phase, node: 'n1', metadata, readyFor }), isUpdated, isAvailable }
 }
 
 /** For a report: "web-0, web-1 (old, being deleted)" */
