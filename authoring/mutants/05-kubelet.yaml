@@ -10,8 +10,8 @@
   name: drops-foreign-conditions
   mistake: Conditions that other components maintain are thrown away.
   file: node-status.ts
-  find: "return [...current, ...foreign]"
-  replace: "return [...current, ...foreign.slice(foreign.length)]"
+  find: "previous.map((before) => current.find(({ type }) => type === before.type) ?? before)"
+  replace: "previous.flatMap((before) => current.find(({ type }) => type === before.type) ?? [])"
 - step: "5.1"
   name: lease-made-anew
   mistake: The Lease is rebuilt at every renewal and loses its resourceVersion.
@@ -42,12 +42,6 @@
   file: node-status.ts
   find: "const renewTime = new Date(nowMs).toISOString().replace('Z', '000Z')"
   replace: "const renewTime = new Date(nowMs).toISOString().replace('Z', '000Z')\n  if (existing?.spec) existing.spec.renewTime = renewTime"
-- step: "5.1"
-  name: renewal-keeps-the-holder
-  mistake: A renewal keeps the holder and the duration of the stored Lease.
-  file: node-status.ts
-  find: "...existing?.spec, holderIdentity: nodeName, leaseDurationSeconds: LEASE_DURATION_SECONDS,"
-  replace: "holderIdentity: nodeName, leaseDurationSeconds: LEASE_DURATION_SECONDS, ...existing?.spec,"
 - step: "5.2"
   name: never-restarts-first-turn
   mistake: Under Never, a container that was made but not started never gets its turn.
@@ -111,8 +105,8 @@
       const reached = names.findLast((name) => latestContainer(here, name))
       const latest = reached === undefined ? undefined : latestContainer(here, reached)
       if (latest?.state === 'CONTAINER_RUNNING') return { kind: 'wait' }
-      const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0
-      const failed = latest?.state === 'CONTAINER_EXITED' && latest.exitCode !== 0
+      const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0 && latest.reason !== 'OOMKilled'
+      const failed = latest?.state === 'CONTAINER_EXITED' && !succeeded
       if (failed && pod.spec?.restartPolicy === 'Never') return { kind: 'failed' }
       const next = succeeded ? names[names.indexOf(latest.metadata.name) + 1] : (reached ?? names[0])
       return next === undefined ? { kind: 'done' } : { kind: 'start', name: next }
@@ -940,12 +934,24 @@
   file: status/qos.ts
   find: "limit !== undefined && limit === request"
   replace: "limit !== undefined && Number.parseFloat(limit) === Number.parseFloat(request ?? '')"
+- step: "5.6"
+  name: zero-request-equals-the-limit
+  mistake: Takes a request of zero for a missing one, and so for the limit.
+  file: status/qos.ts
+  find: "hasRequest ? amount(container, 'requests', resource) : limit"
+  replace: "(hasRequest && amount(container, 'requests', resource)) || limit"
 - step: "5.7"
   name: spec-grace-of-zero-is-default
   mistake: "Takes terminationGracePeriodSeconds: 0 for a missing period."
   file: termination.ts
   find: "terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS"
   replace: "terminationGracePeriodSeconds || DEFAULT_GRACE_SECONDS"
+- step: "5.7"
+  name: one-second-without-a-hook
+  mistake: Gives a container without a preStop hook only one second between SIGTERM and SIGKILL.
+  file: termination.ts
+  find: "return Math.max(graceSeconds - Math.floor(hookMs / 1000), MINIMUM_GRACE_AFTER_HOOK_SECONDS)"
+  replace: "return hookMs === 0 ? graceSeconds : Math.max(graceSeconds - Math.floor(hookMs / 1000), MINIMUM_GRACE_AFTER_HOOK_SECONDS)"
 - step: "5.14"
   name: links-only-at-first
   mistake: Makes links only in an empty volume, so a key that is added later never appears.
@@ -1267,6 +1273,12 @@
   file: pod-actions.ts
   find: "status.containers.length > 0"
   replace: "status.containers.some(({ podSandboxId }) => podSandboxId === status.sandboxes[0]?.id)"
+- step: "5.2"
+  name: trusts-the-exit-code-after-an-oom-kill
+  mistake: Takes an init container for successful although the kernel has killed a part of its work.
+  file: pod-actions.ts
+  find: " && latest.reason !== 'OOMKilled'"
+  replace: ""
 - step: "5.5"
   name: groups-events-by-pod
   mistake: Orders the events by pod, and not as in the lists.

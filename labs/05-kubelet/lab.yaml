@@ -32,6 +32,9 @@ steps:
           is equal, and otherwise now. Then append the previous conditions whose type is not in `own`.
   - id: "5.2"
     title: Pod sync and restart policy
+    changed:
+      2.0.0: >-
+        `initProgress` counts an init container with the reason `OOMKilled` as failed, even if its exit code is 0.
     points: 20
     hours: 6.5
     files: [restart-policy.ts, pod-actions.ts]
@@ -72,8 +75,8 @@ steps:
           Keep only the containers whose `podSandboxId` is the newest sandbox's. If an app container is among them,
           return `done`. Else find the last init container that has an attempt there. There is none: `start` the
           first, or `done` if the pod has none. Otherwise, look at its newest attempt. It runs: `wait`. It has exited
-          with 0: `start` the next one, or `done` if there is none. It has exited with another code: `failed` under
-          Never, else `start` it again. It never started: `start` it.
+          with 0, and its `reason` is not OOMKilled: `start` the next one, or `done` if there is none. It has exited in
+          another way: `failed` under Never, else `start` it again. It never started: `start` it.
       computePodActions:
         question: >-
           Containers need a sandbox, and app containers need the init containers. Which of your three functions
@@ -196,6 +199,10 @@ steps:
           missing one. `flatMap` joins the results.
   - id: "5.6"
     title: Pod phase, conditions and container states
+    changed:
+      2.0.0: >-
+        The tests of `qosClass` now check that a request of zero does not equal its limit, and that 1073741824 equals
+        1Gi.
     points: 20
     hours: 4
     files:
@@ -258,7 +265,7 @@ steps:
   - id: "5.7"
     title: Graceful termination
     points: 10
-    hours: 1.5
+    hours: 2
     files: [termination.ts, status/settle.ts]
     size: { functions: 1, lines: 5 }
     tests:
@@ -280,9 +287,9 @@ steps:
   - id: "5.8"
     title: Container logs and exec
     points: 15
-    hours: 1
+    hours: 1.5
     files: [container-logs.ts, remote-command.ts]
-    size: { functions: 1, lines: 15 }
+    size: { functions: 1, lines: 16 }
     tests: [tests/step-8-logs-exec.test.ts]
     hints:
       attemptForLogs:

@@ -66,12 +66,18 @@ export function parseLogOptions(query: Readonly<Record<string, string>>, nowMs: 
   }
 }
 
+export const REASONS_IN_WORDS: Readonly<Record<string, string>> = {
+  ErrImagePull: "image can't be pulled",
+  ImagePullBackOff: 'trying and failing to pull image',
+}
+
 /**
  * The attempt whose output to send. An attempt that never started has none.
  *
  * - Without `previous`, the user wants the latest output that there is. If there is none, the message is
- *   `container "main" in pod "web" is waiting to start: ErrImagePull`, with the `waitingReason` at its end, or
- *   `ContainerCreating` without one.
+ *   `container "main" in pod "web" is waiting to start: ContainerCreating`, or ends with the `waitingReason` if there
+ * is
+ *   one. For two reasons, Kubernetes prints the words in `REASONS_IN_WORDS` instead.
  * - With `previous`, the user wants to know why the container was last restarted, or why it is about to be. If no run
  *   has led to a restart, the message is `previous terminated container "main" in pod "web" not found`.
  *
@@ -91,7 +97,8 @@ export function attemptForLogs(
   const subject = `container "${names.container}" in pod "${names.pod}"`
   if (!previous) {
     if (newest) return { ok: true, value: newest }
-    return { ok: false, message: `${subject} is waiting to start: ${waitingReason ?? 'ContainerCreating'}` }
+    const reason = waitingReason ?? 'ContainerCreating'
+    return { ok: false, message: `${subject} is waiting to start: ${REASONS_IN_WORDS[reason] ?? reason}` }
   }
   // While a container waits for its restart, "previous" means the attempt that has just ended, which is the newest.
   const ended = newest?.state === 'CONTAINER_EXITED' && waitingReason !== undefined ? newest : beforeThat

@@ -77,7 +77,8 @@ export type InitProgress =
 /**
  * What to do about the pod's init containers. They prepare the newest sandbox for the app containers. They run there
  * one after the other, in the order of the spec, each until it has succeeded (exit code 0), and then never again. A
- * failed one runs again, unless the restart policy is `Never`.
+ * failed one runs again, unless the restart policy is `Never`. An attempt whose `reason` is `OOMKilled` has failed even
+ * with the exit code 0, because the kernel has killed a part of its work.
  *
  * You remember nothing from the last call, and `status` is not a complete history:
  *
@@ -100,8 +101,8 @@ export function initProgress(pod: Pod, status: RuntimePodStatus): InitProgress {
   const reached = names.findLast((name) => latestContainer(here, name))
   const latest = reached === undefined ? undefined : latestContainer(here, reached)
   if (latest?.state === 'CONTAINER_RUNNING') return { kind: 'wait' }
-  const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0
-  const failed = latest?.state === 'CONTAINER_EXITED' && latest.exitCode !== 0
+  const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0 && latest.reason !== 'OOMKilled'
+  const failed = latest?.state === 'CONTAINER_EXITED' && !succeeded
   if (failed && pod.spec?.restartPolicy === 'Never') return { kind: 'failed' }
   const next = succeeded ? names[names.indexOf(latest.metadata.name) + 1] : (reached ?? names[0])
   return next === undefined ? { kind: 'done' } : { kind: 'start', name: next }

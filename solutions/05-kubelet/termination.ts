@@ -8,9 +8,9 @@ import type { Pod } from '#kit/api/objects.ts'
 import type { RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status.ts'
 
 export const DEFAULT_GRACE_SECONDS = 30
-/** A container has at least this long after SIGTERM, however long its preStop hook took. */
+/** Every container has at least this long between SIGTERM and SIGKILL, with or without a preStop hook. */
 export const MINIMUM_GRACE_AFTER_HOOK_SECONDS = 2
-/** Even the containers of a pod that was deleted with `--force` get SIGTERM and this long. */
+/** The shortest grace period, even for a pod that was deleted with `--force`. A preStop hook may run for this long. */
 export const MINIMUM_GRACE_SECONDS = 1
 
 /**
@@ -30,7 +30,8 @@ export function gracePeriodSeconds(pod: Pod): number {
 }
 
 /**
- * How many seconds are left of the grace period after a preStop hook that ran for `hookMs` milliseconds.
+ * How many seconds a container gets between SIGTERM and SIGKILL: the rest of the grace period after a preStop hook that
+ * ran for `hookMs` milliseconds. Without a hook, `hookMs` is 0.
  *
  * The result is in whole seconds: after 10.4 s of 30 s, 20 s are left. At least
  * `MINIMUM_GRACE_AFTER_HOOK_SECONDS` are left in any case.

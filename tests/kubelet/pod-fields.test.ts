@@ -12,7 +12,6 @@ import { oversizedDir } from '#kubelet/given/volumes/empty-dir.ts'
 import { hostsFile, resolvConf, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import { checkedHostPath, containerMounts } from '#kubelet/given/volumes/volumes.ts'
 import { podReady } from '#kubelet/status/conditions.ts'
-import { qosClass } from '#kubelet/status/qos.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const podWith = (spec: Partial<PodSpec>): Stored<Pod> => ({
@@ -238,14 +237,8 @@ it('unclosed references stay as they are, also a million of them', () => {
   expect(expand('$('.repeat(1_000_000), {})).toHaveLength(2_000_000)
 })
 
-// Step 5.6 cannot demand these, because finished work from earlier releases has other answers.
+// `podReady` is no part of step 5.6, so its tests do not have these messages.
 describe('the status from our solution', () => {
-  it('is Burstable with a limit and a request of zero', () => {
-    onlyForOurSolution(5, 'this of earlier work, and the API server sets the class anyway')
-    const resources = { limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '0', memory: '1Gi' } }
-    expect(qosClass(podWith({ containers: [{ name: 'main', resources }] }))).toBe('Burstable')
-  })
-
   it('tells a readiness gate that is False from one that is missing', () => {
     onlyForOurSolution(5, 'these messages')
     const readinessGates = ['open', 'closed', 'missing'].map((conditionType) => ({ conditionType }))

@@ -30,3 +30,20 @@ it('a stopped kubelet does not retry the status that it could not write', () =>
     await world.pass(60_000)
     expect(update).toHaveBeenCalledTimes(0)
   }))
+
+it('a container without a hook gets two seconds after SIGTERM, although its grace period is one', () =>
+  inSimulatedTime(async (world) => {
+    const { clock, entropy } = world
+    const client = new MemoryApiServer(world).client()
+    const runtime = createFakeRuntime({ clock, entropy, images: ['brain-and-muscle/demo:1'] })
+    const stopContainer = vi.spyOn(runtime, 'stopContainer')
+    const host = hostWithoutDisk({ cpus: 4, memoryBytes: 2 ** 33 })
+    const kubelet = await startKubelet({ ...NODE, client, runtime, clock, log: silentLog, host })
+
+    const { metadata } = await client.create(resources.pods, podWithScript('web', 'sleep 1000'))
+    await world.pass(5_000)
+    await client.delete(resources.pods, metadata)
+    await world.until('a stop', () => stopContainer.mock.calls.length > 0)
+    expect(stopContainer).toHaveBeenCalledWith(expect.any(String), 2)
+    await kubelet.stop()
+  }))

@@ -94,6 +94,7 @@ export type NotReadyReasons = readonly string[]
 
 /** Status, reason and message of each condition. The given code changes the first two when memory or disk space runs out. */
 function verdicts(notReady: NotReadyReasons): Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>[] {
+  const problems = notReady.length === 1 ? notReady[0] : `[${notReady.join(', ')}]`
   return [
     {
       type: 'MemoryPressure',
@@ -115,13 +116,13 @@ function verdicts(notReady: NotReadyReasons): Pick<NodeCondition, 'type' | 'stat
     },
     notReady.length === 0
       ? { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
-      : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: `[${notReady.join(', ')}]` },
+      : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: problems },
   ]
 }
 
 /**
  * The conditions that the kubelet reports now. They replace `previous`, the Node's whole list in the API server. The
- * list begins with those of `verdicts(notReady)`, in that order, each with `lastHeartbeatTime` now.
+ * list has those of `verdicts(notReady)`, in that order if they are new, each with `lastHeartbeatTime` now.
  *
  * - Readers subtract `lastTransitionTime` from the current time, to learn for how long a condition has had its
  *   `status`.
@@ -152,9 +153,9 @@ export const LEASE_DURATION_SECONDS = 40
 /**
  * The heartbeat: the node's Lease, with `renewTime` now. The time has microseconds: "2026-11-22T15:56:54.431000Z".
  *
- * A renewal sets `holderIdentity` (the node's name), `leaseDurationSeconds` and `renewTime`. The rest of the spec and the
- * metadata stay as they are. The first heartbeat creates the Lease, with the node's name, in the namespace `kube-node-lease`.
- * The owner of a new Lease is the Node, if that is known, so that the Lease is deleted with the Node.
+ * The first heartbeat creates the Lease, with the node's name, in the namespace `kube-node-lease`. It sets
+ * `holderIdentity` (the node's name) and `leaseDurationSeconds`. A renewal sets `renewTime`, and keeps the rest. A
+ * Lease without an owner gets the Node as its owner, if that is known, so that the Lease is deleted with the Node.
  *
  * @written 5.1 Renew the Lease
  */
@@ -166,15 +167,12 @@ export function renewedLease(
 ): Lease {
   const owner = node && { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: node.metadata.uid }
   const renewTime = new Date(nowMs).toISOString().replace('Z', '000Z')
-  const metadata = existing?.metadata ?? {
-    name: nodeName,
-    namespace: 'kube-node-lease',
-    ownerReferences: owner && [owner],
-  }
+  const metadata = existing?.metadata ?? { name: nodeName, namespace: 'kube-node-lease' }
+  const needsOwner = owner && !metadata.ownerReferences?.length
   return {
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',
-    metadata,
-    spec: { ...existing?.spec, holderIdentity: nodeName, leaseDurationSeconds: LEASE_DURATION_SECONDS, renewTime },
+    metadata: needsOwner ? { ...metadata, ownerReferences: [owner] } : metadata,
+    spec: { holderIdentity: nodeName, leaseDurationSeconds: LEASE_DURATION_SECONDS, ...existing?.spec, renewTime },
   }
 }

@@ -77,7 +77,8 @@ export type InitProgress =
 /**
  * What to do about the pod's init containers. They prepare the newest sandbox for the app containers. They run there
  * one after the other, in the order of the spec, each until it has succeeded (exit code 0), and then never again. A
- * failed one runs again, unless the restart policy is `Never`.
+ * failed one runs again, unless the restart policy is `Never`. An attempt whose `reason` is `OOMKilled` has failed even
+ * with the exit code 0, because the kernel has killed a part of its work.
  *
  * You remember nothing from the last call, and `status` is not a complete history:
  *

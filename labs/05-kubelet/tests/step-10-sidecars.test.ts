@@ -216,11 +216,13 @@ describe('The end of a pod with sidecars', () => {
     },
     () => {
       expect(stopOrder(shop, ['proxy', 'logs'])).toEqual([['logs'], ['proxy']])
-      expect(stopOrder(shop, ['migrate', 'proxy'])).toEqual([['migrate'], ['proxy']])
+      // In Kubernetes, a sidecar does not wait for an init container, so one group is fine, too.
+      const groupsOf = (running: string[]) => stopOrder(shop, running).map((group) => group.toSorted().join(' and '))
+      expect(groupsOf(['migrate', 'proxy'])).toBeOneOf([['migrate', 'proxy'], ['migrate and proxy']])
       expect(stopOrder(shop, ['main'])).toEqual([['main']])
       expect(stopOrder(shop, [])).toEqual([])
       expect(stopOrder(pod(), ['main'])).toEqual([['main']])
-      expect(stopOrder(shop, ['logs', 'migrate'])).toEqual([['migrate'], ['logs']])
+      expect(groupsOf(['logs', 'migrate'])).toBeOneOf([['migrate', 'logs'], ['logs and migrate']])
     },
   )
 })

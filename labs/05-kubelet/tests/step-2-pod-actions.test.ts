@@ -161,6 +161,21 @@ describe('Init containers', () => {
   )
 
   labTest(
+    'have failed if they ran out of memory, whatever their exit code is',
+    {
+      scenario:
+        'An init container runs `migrate; echo done`. The kernel kills `migrate`, so the shell exits with 0, and the reason is OOMKilled.',
+      rule: 'An attempt with the reason OOMKilled has failed. The app must not start on a preparation that is half done.',
+      source: 'kubernetes pkg/kubelet/kuberuntime/helpers.go, isInitContainerFailed',
+    },
+    () => {
+      const killed = runtime(ended('i1', 0, { reason: 'OOMKilled' }))
+      expect(initProgress(twoSteps(), killed)).toEqual({ kind: 'start', name: 'i1' })
+      expect(initProgress(twoSteps({ restartPolicy: 'Never' }), killed)).toEqual({ kind: 'failed' })
+    },
+  )
+
+  labTest(
     'run again after a failure, unless the policy is Never',
     {
       scenario: 'An init container exits with a code other than 0.',

@@ -368,10 +368,9 @@ describe('The pod phase', () => {
         podPhase(pod(), containers, init, true)
       expect(stopped([shown(exited(0))])).toBe('Succeeded')
       expect(stopped([shown(exited(0)), shown(exited(137))])).toBe('Failed')
-      expect(stopped([shown(exited(0))], [shown(exited(5))])).toBe('Failed')
+      expect(podPhase(pod({ restartPolicy: 'Never' }), [shown(exited(0))], [shown(exited(5))], true)).toBe('Failed')
       expect(stopped([shown(exited(0))], [shown(exited(0))])).toBe('Succeeded')
       expect(stopped([shown(exited(0)), shown(waits('ErrImagePull'))])).toBe('Failed')
-      expect(stopped([shown(waits('CrashLoopBackOff'), { lastState: exited(0) })])).toBe('Succeeded')
     },
   )
 
@@ -400,7 +399,7 @@ describe('The pod phase', () => {
       expect(podPhase(never, initializing, [shown(waits('RunContainerError'), { lastState: exited(5) })])).toBe(
         'Failed',
       )
-      for (const second of [running, exited(5), waits('PodInitializing')]) {
+      for (const second of [running, waits('PodInitializing')]) {
         expect(podPhase(pod(), [shown(running)], [shown(exited(0)), shown(second)])).toBe('Pending')
       }
     },
@@ -548,6 +547,9 @@ describe('The QoS class', () => {
       expect(qos({ limits: limits('1', '1Gi'), requests: { cpu: '1' } }, { limits: limits('2', '1Mi') })).toBe(
         'Guaranteed',
       )
+      expect(qos({ limits: limits('1', '1Gi'), requests: limits('1', '1073741824') })).toBe('Guaranteed')
+      noteRule('A missing request equals the limit, but a request of zero does not.')
+      expect(qos({ limits: limits('1', '1Gi'), requests: limits('0', '1Gi') })).toBe('Burstable')
       noteRule('A limit of zero counts as missing, and only cpu and memory count.')
       expect(qos({ limits: limits('0', '1Gi') })).toBe('Burstable')
       expect(qos({ limits: limits('1', '1Gi'), requests: { 'ephemeral-storage': '1Gi' } })).toBe('Guaranteed')

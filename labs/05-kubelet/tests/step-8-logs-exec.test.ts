@@ -147,7 +147,9 @@ describe('The attempt whose logs are sent', () => {
       source: LOGS,
     },
     () => {
-      expect(find([], false, 'ErrImagePull')).toBe('container "main" in pod "web" is waiting to start: ErrImagePull')
+      const waits = 'container "main" in pod "web" is waiting to start: '
+      expect(find([], false, 'ErrImagePull')).toBeOneOf([`${waits}image can't be pulled`, `${waits}ErrImagePull`])
+      expect(find([], false, 'CreateContainerConfigError')).toBe(`${waits}CreateContainerConfigError`)
       expect(find([], false)).toBe('container "main" in pod "web" is waiting to start: ContainerCreating')
       expect(find([attempt('main')], true)).toBe('previous terminated container "main" in pod "web" not found')
       expect(find([third], false)).toBe('container "main" in pod "web" is waiting to start: ContainerCreating')

@@ -5,7 +5,7 @@
  * Source: kubernetes `pkg/apis/core/v1/helper/qos/qos.go`.
  */
 import type { Container, Pod } from '#kit/api/objects.ts'
-import { canonicalQuantity, quantityValue } from '#kit/api/quantity.ts'
+import { parseQuantity, quantityValue } from '#kit/api/quantity.ts'
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort'
 
@@ -38,8 +38,8 @@ export function qosClass(pod: Pod): QosClass {
   return guaranteed ? 'Guaranteed' : 'Burstable'
 }
 
-/** A request or limit in canonical form, so that equal amounts are equal texts. Undefined when it is missing or zero. */
+/** A request or limit in one unit, so that equal amounts are equal texts. Undefined when it is missing or zero. */
 function amount(container: Container, kind: 'limits' | 'requests', resource: string): string | undefined {
   const quantity = container.resources?.[kind]?.[resource]
-  return quantity === undefined || quantityValue(quantity) === 0 ? undefined : canonicalQuantity(quantity)
+  return quantity === undefined || quantityValue(quantity) === 0 ? undefined : String(parseQuantity(quantity).nanos)
 }

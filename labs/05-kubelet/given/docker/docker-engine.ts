@@ -277,7 +277,7 @@ async function removeIfOld(docker: Docker, name: string): Promise<boolean> {
   return true
 }
 
-/** Shields green code: keeps the promise that a taken name gives 409, although some versions of Podman answer 500. */
+/** Docker answers 409 for a name that is taken, and some versions of Podman answer 500. */
 function isNameTaken(error: unknown): error is DockerError {
   return error instanceof DockerError && (error.statusCode === 409 || /name .*is already in use/.test(error.message))
 }

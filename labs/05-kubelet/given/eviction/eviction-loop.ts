@@ -69,7 +69,7 @@ async function evictOne(options: EvictionOptions, name: SignalName, signal: Sign
   const used = name === 'memory.available' ? await memoryOf(options.runtime) : await diskOf(pods, options.rootDir)
   const candidates = pods.map((pod): EvictionCandidate => {
     const { uid } = pod.metadata
-    // Shields green code: keeps the promise that a pod may use what it has requested: the requests of its sidecars
+    // A pod may use what it has requested, so the requests of its sidecars
     // count, as their usage does.
     const requestedBytes = memoryBytes(podAmounts(pod.spec ?? { containers: [] }, 'requests')[resource] ?? 0)
     const priority = pod.spec?.priority ?? 0

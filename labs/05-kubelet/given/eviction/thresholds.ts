@@ -16,7 +16,7 @@ export type SignalName = keyof typeof SIGNALS
 export type Thresholds = Readonly<Partial<Record<SignalName, string>>>
 export type Signals = Readonly<Record<SignalName, Signal>>
 
-/** Throws when the text is no list of thresholds. */
+/** Throws when the text is no list of thresholds. As upstream, `100%` switches a threshold off. */
 export function parseThresholds(text: string): Thresholds {
   const parts = text.split(',').filter(Boolean)
   const entries = parts.map((part) => {
@@ -29,7 +29,7 @@ export function parseThresholds(text: string): Thresholds {
       throw new Error(`"${part}": a threshold must be a quantity such as "100Mi" or a percentage such as "10%"`)
     return [name, value]
   })
-  return Object.fromEntries(entries)
+  return Object.fromEntries(entries.filter(([, value]) => value !== '100%'))
 }
 
 /** As they are now. The disk is that with the kubelet's own directory. */

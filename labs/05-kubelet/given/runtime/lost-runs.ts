@@ -40,7 +40,7 @@ export function withLostRuns(pod: Stored<Pod>, actual: RuntimePodStatus, nowMs: 
 }
 
 /**
- * Shields green code: keeps the promise that the list begins with the newest container. The times in a pod's status
+ * The list must begin with the newest container. The times in a pod's status
  * have whole seconds, so within one second, the order of the spec decides.
  */
 function insertInOrder(run: ContainerStatus, containers: readonly ContainerStatus[], pod: Pod): ContainerStatus[] {

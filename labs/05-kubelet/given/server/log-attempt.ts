@@ -14,7 +14,7 @@ export function findLogAttempt(
   const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = status ?? {}
   const statuses = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses]
   const state = statuses.find(({ name }) => name === container)?.state
-  // Shields green code: keeps the promise that a container without attempts is waiting to start.
+  // `attemptForLogs` takes a container without attempts for one that is waiting to start.
   if (state?.terminated && attempts.length === 0 && !previous) {
     return {
       ok: false,
@@ -25,7 +25,7 @@ export function findLogAttempt(
 }
 
 /**
- * Shields green code: step 5.8 may take the start time 0 to mean that an attempt is still waiting. But an attempt whose
+ * Step 5.8 may take the start time 0 to mean that an attempt is still waiting. But an attempt whose
  * command does not exist has ended with that time.
  */
 function withStartTime(attempt: ContainerStatus): ContainerStatus {

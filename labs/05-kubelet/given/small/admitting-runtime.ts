@@ -25,7 +25,7 @@ export function admittingRuntime(context: Context, { name: nodeName, allocatable
   }
 
   /**
-   * Shields green code: step 5.15 lets your kubelet report a pod while it starts that pod, so its copy may be outdated.
+   * Step 5.15 lets your kubelet report a pod while it starts that pod, so its copy may be outdated.
    */
   async function writeStatus(pod: Stored<Pod>, changes: PodStatus, triesLeft = MAX_WRITES): Promise<void> {
     try {

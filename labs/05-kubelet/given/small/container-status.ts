@@ -28,7 +28,7 @@ export function completeContainer(pod: Pod, report: ContainerStatus, facts: Cont
 }
 
 /**
- * Shields green code: a kubelet may send back what it has read. A state that was made here is no report, and may be out
+ * A kubelet may send back what it has read. A state that was made here is no report, and may be out
  * of date.
  */
 function ownState({ state, containerID }: ContainerStatus): ContainerState {

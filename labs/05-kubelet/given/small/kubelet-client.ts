@@ -1,5 +1,5 @@
 /**
- * The client of the small kubelet in a cluster. Shields green code: a cluster needs more than step 5.15 asks for, and
+ * The client of the small kubelet in a cluster. A cluster needs more than step 5.15 asks for, and
  * this client adds it:
  *
  * - A machine whose runtime does not answer must not count as alive. So no write of its Node or Lease goes out then.

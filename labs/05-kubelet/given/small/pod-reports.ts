@@ -49,7 +49,7 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
       const status = { name, image, imageID: '', ready: false, restartCount: 0, ...reported }
       statuses.push(completeContainer(pod, { ...status, ready: status.ready && passes }, facts))
     }
-    // Shields green code: the kubelet may have copied the scheduler's complaint, which is out of date for a pod with a
+    // The kubelet may have copied the scheduler's complaint, which is out of date for a pod with a
     // node.
     const conditions = report.conditions?.filter(({ reason }) => reason !== 'Unschedulable')
     return {
@@ -81,7 +81,7 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
   }
 
   /**
-   * Shields green code: a kubelet of step 5.15 may wait for a stop that it has begun, and so miss that a second DELETE
+   * A kubelet of step 5.15 may wait for a stop that it has begun, and so miss that a second DELETE
    * has shortened the grace period.
    */
   function shortenStops({ metadata }: Stored<Pod>, deadlineMs: number): void {

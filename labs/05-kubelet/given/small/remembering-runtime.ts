@@ -1,6 +1,6 @@
 /**
  * Shows the small kubelet the runs that must not be repeated, although the runtime has lost them, as after the stop of
- * a cluster. Shields green code: step 5.15 does not ask for that. They appear as containers that have exited, in a
+ * a cluster. Step 5.15 does not ask for that. They appear as containers that have exited, in a
  * sandbox that has stopped.
  */
 import type { Pod, Stored } from '#kit/api/objects.ts'

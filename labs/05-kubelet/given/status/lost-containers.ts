@@ -38,7 +38,7 @@ export function withLostContainer(status: ContainerStatus, pod: Pod): ContainerS
 }
 
 /**
- * For an init container whose turn is over. Shields green code: keeps the promise that its status shows its success,
+ * For an init container whose turn is over. Its status shows its success,
  * even if a clean-up has removed the attempt that succeeded.
  */
 export function withPastSuccess(status: ContainerStatus, pod: Pod): ContainerStatus {

@@ -18,7 +18,7 @@ import type { PodEnd } from '../sync/pod-end.ts'
 import { actualResources, resizeStatus } from '../sync/resize-containers.ts'
 import type { ResizeVerdict } from '../sync/resize-verdict.ts'
 import { withLastKnown, withLostContainer, withPastSuccess } from './lost-containers.ts'
-import { phaseWithSidecars, statusesForConditions, withSidecarStatuses } from './sidecar-statuses.ts'
+import { hasBegun, phaseWithSidecars, statusesForConditions, withSidecarStatuses } from './sidecar-statuses.ts'
 import { formatTime } from './times.ts'
 
 export interface PodStatusInput extends ContainerStatusInput {
@@ -41,7 +41,7 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     return { phase: 'Failed', reason: end.reason, message: end.message, conditions, startTime, qosClass: qos }
   }
   const succeeded = passedInitContainers(pod, runtime).filter((container) => !isSidecar(container))
-  // Shields green code: `containerStatus` tests an old reason with `shouldRestart`, which does not know that an init
+  // `containerStatus` tests an old reason with `shouldRestart`, which does not know that an init
   // container is done.
   const waiting = { ...input.waiting }
   for (const { name } of succeeded) delete waiting[name]
@@ -50,8 +50,14 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
     succeeded.some(({ name }) => name === status.name) ? withPastSuccess(status, pod) : status,
   )
   if (isTerminal) {
-    statuses.containers = settleStatuses(statuses.containers.map((status) => withLastKnown(status, pod)))
-    statuses.initContainers = settleStatuses(statuses.initContainers.map((status) => withLastKnown(status, pod)))
+    const apps = statuses.containers.map((status) => withLastKnown(status, pod))
+    const inits = statuses.initContainers.map((status) => withLastKnown(status, pod))
+    // Containers whose turn has never come keep waiting.
+    const lastInit = inits.at(-1)
+    const isInitialized = !lastInit || hasBegun(apps) || lastInit.state?.terminated?.exitCode === 0
+    const reached = Math.max(1, inits.findLastIndex((status) => hasBegun([status])) + 1)
+    statuses.containers = isInitialized ? settleStatuses(apps) : apps
+    statuses.initContainers = [...settleStatuses(inits.slice(0, reached)), ...inits.slice(reached)]
   } else {
     statuses.containers = statuses.containers.map((status) => withLostContainer(status, pod))
     statuses.initContainers = statuses.initContainers.map((status) => withLostContainer(status, pod))

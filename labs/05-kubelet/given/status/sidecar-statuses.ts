@@ -36,16 +36,18 @@ export function phaseWithSidecars(pod: Pod, { containers, initContainers }: Stat
 }
 
 /**
- * The statuses as the conditions need them. A sidecar counts for `Ready`. For `Initialized`, it is enough that it has started, or that the app
- * containers have.
+ * The statuses as the conditions need them. A sidecar counts for `Ready`. For `Initialized`, it is enough that it has
+ * started, or that the app containers have. A pod stays initialized while its init containers run again in a new
+ * sandbox.
  */
 export function statusesForConditions(pod: Pod, statuses: Statuses): Statuses {
   const { containers, initContainers } = statuses
   const isOne = sidecarTest(pod)
+  const hasAppRun = containers.some(({ state }) => state?.running || state?.terminated?.containerID)
   return {
     containers: [...initContainers.filter(isOne), ...containers],
     initContainers: initContainers.map((one) =>
-      isOne(one) ? { ...one, ready: one.started || hasBegun(containers) } : one,
+      isOne(one) ? { ...one, ready: one.started || hasBegun(containers) } : { ...one, ready: one.ready || hasAppRun },
     ),
   }
 }
@@ -55,7 +57,7 @@ function sidecarTest(pod: Pod): (status: ContainerStatus) => boolean {
   return ({ name }) => names.has(name)
 }
 
-/** Whether an app container has started, so that all init containers were done at some time. */
-function hasBegun(containers: readonly ContainerStatus[]): boolean {
+/** Whether one of these containers has started, so that all init containers before it were done at some time. */
+export function hasBegun(containers: readonly ContainerStatus[]): boolean {
   return containers.some(({ state, lastState }) => !state?.waiting || lastState?.terminated !== undefined)
 }

@@ -10,15 +10,15 @@ import { containersInStartOrder } from './pod-containers.ts'
 
 export function basicActions(pod: Pod, status: RuntimePodStatus, failed: FailedProbes): PodActions {
   const actions = computePodActions(pod, status, ofRunningApps(failed, pod, status))
-  // Shields green code: the step may name the containers in any order, but an app may rely on the postStart hook of the
+  // The step may name the containers in any order, but an app may rely on the postStart hook of the
   // one before it.
   const names = containersInStartOrder(pod).map(({ name }) => name)
   return { ...actions, containersToStart: names.filter((name) => actions.containersToStart.includes(name)) }
 }
 
 /**
- * Shields green code: keeps the promise that a container is created only after the init containers before it have
- * succeeded, which is not true of an ephemeral container.
+ * The status without ephemeral containers. Step 5.2 expects that a container is created only after the init containers
+ * before it have succeeded, which is not true of them.
  */
 export function withoutEphemeralContainers(pod: Pod, status: RuntimePodStatus): RuntimePodStatus {
   const names = new Set(pod.spec?.ephemeralContainers?.map(({ name }) => name))
@@ -26,9 +26,8 @@ export function withoutEphemeralContainers(pod: Pod, status: RuntimePodStatus): 
 }
 
 /**
- * Shields green code: keeps the promise that the answer for `CONTAINER_UNKNOWN` is your choice: your code sees such an
- * attempt as one that has not started, so its container starts again. `lost-runs.ts` has already dealt with those that
- * must not.
+ * Step 5.2 leaves `CONTAINER_UNKNOWN` open. So your code sees such an attempt as one that has not started, and its
+ * container starts again. `lost-runs.ts` has already dealt with those that must not.
  */
 export function withoutUnknownStates(status: RuntimePodStatus): RuntimePodStatus {
   const known = (attempt: ContainerStatus): ContainerStatus =>
@@ -37,7 +36,7 @@ export function withoutUnknownStates(status: RuntimePodStatus): RuntimePodStatus
 }
 
 /**
- * Shields green code: keeps the promise that a failed probe belongs to a running app container. Sidecars have probes,
+ * The failed probes of running app containers, which are all that step 5.2 expects. Sidecars have probes,
  * too, and a container may have exited since its probe failed.
  */
 function ofRunningApps({ liveness, startup }: FailedProbes, pod: Pod, status: RuntimePodStatus): FailedProbes {

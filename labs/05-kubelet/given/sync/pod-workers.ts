@@ -6,10 +6,12 @@
  *
  * Source: kubernetes `pkg/kubelet/pod_workers.go`.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Timer } from '#kit/contracts/clock.ts'
 import { mergeUpdate, nextStep, type WorkerState } from '#kubelet/pod-worker.ts'
+import { graceAfterHook } from '#kubelet/termination.ts'
 import type { PodEnd } from './pod-end.ts'
 import { syncPod, syncTerminatingPod } from './pod-sync.ts'
 import type { PodMemory, SyncParts } from './sync-parts.ts'
@@ -185,8 +187,9 @@ export class PodWorkers {
 
   /** The grace period became shorter while the pod was stopping. Tells the runtime at once. */
   async #hurry({ uid, pod }: PodWorker): Promise<void> {
-    const { runtime, log } = this.#parts
-    const seconds = Math.max(pod.metadata.deletionGracePeriodSeconds ?? 0, 1)
+    const { runtime, log, isLegacy } = this.#parts
+    const graceSeconds = Math.max(pod.metadata.deletionGracePeriodSeconds ?? 0, 1)
+    const seconds = isLegacy ? graceSeconds : graceAfterHook(graceSeconds, 0)
     try {
       const running = (await runtime.listContainers({ podUid: uid })).filter(
         ({ state }) => state === 'CONTAINER_RUNNING',

@@ -11,7 +11,7 @@ import { asInitContainer, sidecarsToRestart } from '#kubelet/sidecars.ts'
 import type { ProbeVerdict } from '#kubelet/status/container-statuses.ts'
 import { latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { basicActions, withoutEphemeralContainers, withoutUnknownStates } from './basic-actions.ts'
-import { passedInitContainers, sidecarsOf } from './pod-containers.ts'
+import { isSidecar, passedInitContainers, sidecarsOf } from './pod-containers.ts'
 
 export interface ProbeResults {
   readonly failed: FailedProbes
@@ -29,15 +29,27 @@ export function computeActions(pod: Pod, actual: RuntimePodStatus, probes: Probe
 
   const faulty = sidecars.flatMap((sidecar) => faultOf(sidecar, latestContainer(status, sidecar.name), probes.failed))
   const toStart = [...faulty.map(({ name }) => name), ...sidecarsToRestart(pod, status), ...actions.containersToStart]
+  const heldBack = appsThatWait(pod, status, probes)
   return {
     ...actions,
     containersToKill: [...faulty, ...actions.containersToKill],
-    containersToStart: [...new Set(toStart)],
+    containersToStart: [...new Set(toStart)].filter((name) => !heldBack.includes(name)),
   }
 }
 
+/** If no app container is up and the last init container is a sidecar, the apps wait until that one has started again. */
+function appsThatWait(pod: Pod, status: RuntimePodStatus, probes: ProbeResults): string[] {
+  const last = pod.spec?.initContainers?.at(-1)
+  if (!last || !isSidecar(last)) return []
+  const sidecar = latestContainer(status, last.name)
+  if (sidecar?.state === 'CONTAINER_RUNNING' && hasStarted(last, sidecar, probes)) return []
+  const apps = (pod.spec?.containers ?? []).map(({ name }) => name)
+  const states = apps.map((name) => latestContainer(status, name)?.state)
+  return states.includes('CONTAINER_RUNNING') || states.includes('CONTAINER_CREATED') ? [] : apps
+}
+
 /**
- * Shields green code: keeps the promise that an init container never runs again once a later container is there. A
+ * Step 5.2 expects that an init container never runs again once a later container is there. A
  * sidecar does, so from then on, it is left out, as if it had succeeded and been removed.
  */
 function withSidecarsAsInitContainers(pod: Pod, status: RuntimePodStatus, probes: ProbeResults): RuntimePodStatus {
@@ -47,8 +59,9 @@ function withSidecarsAsInitContainers(pod: Pod, status: RuntimePodStatus, probes
     const sidecar = sidecars.find(({ name }) => name === one.metadata.name)
     if (!sidecar) return one
     if (passed.includes(sidecar)) return []
-    const shown = asInitContainer(one, hasStarted(sidecar, one, probes))
-    // Shields green code: step 5.10 may keep the exit code, but step 5.2 may rely on it being 0 in an attempt that has
+    // A sidecar that runs has not failed, even if the kernel has killed one of its processes.
+    const shown = asInitContainer({ ...one, reason: '' }, hasStarted(sidecar, one, probes))
+    // Step 5.10 may keep the exit code, but step 5.2 may rely on it being 0 in an attempt that has
     // not exited.
     return shown.state === 'CONTAINER_EXITED' ? shown : { ...shown, exitCode: 0 }
   })

@@ -31,7 +31,7 @@ export async function stopEverything(parts: SyncParts, pod: Stored<Pod>, status:
 }
 
 /**
- * Shields green code: keeps the promise that `stopOrder` finds each running container among the init containers or the
+ * `stopOrder` expects each running container among the init containers or the
  * app containers.
  */
 function withEphemeralAsApps(pod: Pod): Pod {
@@ -68,7 +68,9 @@ async function stopContainer(
   const container = findContainer(pod, name)
   parts.recorder.record(eventSubject(pod, container), 'Normal', 'Killing', message)
   const preStop = container?.lifecycle?.preStop
-  if (!preStop && !turn) return parts.runtime.stopContainer(id, graceSeconds)
+  if (!preStop && !turn) {
+    return parts.runtime.stopContainer(id, parts.isLegacy ? graceSeconds : graceAfterHook(graceSeconds, 0))
+  }
 
   const startedMs = parts.clock.now()
   if (preStop) {
