@@ -146,7 +146,7 @@ describe('readRecords', () => {
       scenario:
         'One bit of the file has changed: in the length, a checksum or the payload of a record that is not the last one.',
       rule: 'The records after the damage were confirmed. A member must not start without them.',
-      source: 'etcd server/storage/wal/decoder.go, ErrCRCMismatch',
+      source: 'etcd server/storage/wal/decoder.go, decodeRecord',
     },
     () => {
       const file = fileOf('one', 'two', 'three')

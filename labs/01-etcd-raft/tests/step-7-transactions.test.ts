@@ -371,7 +371,7 @@ describe('compaction', () => {
     {
       scenario: 'The store is at revision 9 and compacted at 4.',
       rule: 'It is an error to compact at the compacted revision, at an older one, or at a future one.',
-      source: 'etcd server/storage/mvcc/kvstore.go checkPrevCompactionHash, updateCompactRev',
+      source: 'etcd server/storage/mvcc/kvstore.go, updateCompactRev',
     },
     () => {
       const errors = {

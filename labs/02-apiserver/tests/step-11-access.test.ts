@@ -267,7 +267,7 @@ describe('bindings', () => {
     {
       scenario: 'Bindings for ann, for developers, for bob, for a user who is called like ann’s group.',
       rule: 'A subject matches a user by name, or a group. A user and a group may have the same name.',
-      source: 'kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go (appliesToUser)',
+      source: 'kubernetes pkg/registry/rbac/validation/rule.go (appliesToUser)',
     },
     () => {
       const nobodys = { users: ['bob'], rules: [] }
@@ -426,7 +426,7 @@ describe('the binding of a stored object', () => {
       scenario:
         'Subjects: the user ann, the group developers, the accounts robot (of shop, by default) and robot of office.',
       rule: 'A service account is the user system:serviceaccount:NAMESPACE:NAME. Without a namespace, it is in the namespace of the binding.',
-      source: 'kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go (appliesToUser)',
+      source: 'kubernetes pkg/registry/rbac/validation/rule.go (appliesToUser)',
     },
     () => {
       const subjects = [

@@ -70,7 +70,7 @@ describe('a token', () => {
     {
       scenario: 'A token for the API and vault, shown to vault, to the API and bank, and to bank alone.',
       rule: 'A receiver could use the token itself. So the token names its audiences, and all others must refuse it.',
-      source: 'RFC 7519 §4.1.3; apiserver pkg/authentication/authenticator/audience.go (Intersect)',
+      source: 'RFC 7519 §4.1.3; apiserver pkg/authentication/authenticator/audiences.go (Intersect)',
     },
     () => {
       const forBoth = { ...claims, aud: [API, 'vault'] }

@@ -128,7 +128,7 @@ describe('a container', () => {
     {
       scenario: 'A port without a protocol, a UDP port, a variable from a field, and three probes.',
       rule: 'Every item of a list is defaulted on its own.',
-      source: `${SOURCE} (SetDefaults_ContainerPort, SetDefaults_ObjectFieldSelector, SetDefaults_Probe)`,
+      source: `${SOURCE} (SetDefaults_ObjectFieldSelector, SetDefaults_Probe)`,
     },
     () => {
       const probe = { exec: { command: ['true'] } }

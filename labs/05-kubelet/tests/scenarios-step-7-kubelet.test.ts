@@ -206,7 +206,7 @@ describe('A pod', () => {
     {
       scenario: 'A pod has an init container. Somebody kills its sandbox.',
       rule: 'The kubelet notices it, creates a new sandbox, and starts again with the init container.',
-      source: 'kubernetes kuberuntime_manager.go, podSandboxChanged',
+      source: 'kubernetes kuberuntime/util/util.go, PodSandboxChanged',
     },
     () =>
       withKubelet(async (rig) => {

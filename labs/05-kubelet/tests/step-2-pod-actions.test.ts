@@ -17,7 +17,7 @@ const { shouldRestart } = withNotedInputs(restartPolicyModule)
 const { computePodActions, initProgress, sandboxToCreate } = withNotedInputs(podActionsModule)
 
 const ACTIONS = 'kubernetes kuberuntime_manager.go, computePodActions'
-const SANDBOX = 'kubernetes kuberuntime_manager.go, podSandboxChanged'
+const SANDBOX = 'kubernetes kuberuntime/util/util.go, PodSandboxChanged'
 const RESTART = 'kubernetes pkg/kubelet/container/helpers.go, ShouldContainerBeRestarted'
 const INIT = 'kubernetes kuberuntime_container.go, computeInitContainerActions'
 

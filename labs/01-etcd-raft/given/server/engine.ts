@@ -5,7 +5,7 @@
  * 2. `#ports`: the core asks to persist the entry and to send it to the other members, and, once a majority has it, to apply it.
  * 3. `#apply`: the state machine executes the command, and the waiting client gets the answer.
  *
- * Source: etcd `server/etcdserver/server.go` (`processInternalRaftRequestOnce`, `applyAll`).
+ * Source: etcd `server/etcdserver/v3_server.go` (`processInternalRaftRequestOnce`), `server.go` (`applyAll`).
  */
 
 import { etcdErrors } from '#kit/etcd-api/errors.ts'

@@ -2,7 +2,7 @@
  * Leases and the leader's clock: members ask the leader to renew a lease and for its remaining time, and the leader
  * revokes expired leases.
  *
- * Source: etcd `server/etcdserver/v3_server.go` (`LeaseRenew`, `revokeExpiredLeases`).
+ * Source: etcd `server/etcdserver/v3_server.go` (`LeaseRenew`), `server.go` (`revokeExpiredLeases`).
  */
 
 import type { Lessor } from '#etcd/lease/lessor.ts'

@@ -95,7 +95,7 @@ function ownStatus(): string {
  *
  * @param imageUser "1000", "1000:1000", "app"; empty or undefined is root
  *
- * Source: kubernetes `pkg/kubelet/kuberuntime/security_context.go` (verifyRunAsNonRoot).
+ * Source: kubernetes `pkg/kubelet/kuberuntime/security_context_others.go` (verifyRunAsNonRoot).
  */
 export function verifyRunAsNonRoot(pod: Stored<Pod>, container: Container, imageUser: string | undefined): void {
   const { runAsNonRoot, runAsUser } = { ...pod.spec?.securityContext, ...container.securityContext }

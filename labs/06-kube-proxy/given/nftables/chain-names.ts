@@ -1,7 +1,7 @@
 /**
  * Names in the table `kube-proxy`. They may be long, so they say what they are about. The hash in front keeps them apart.
  *
- * Source: kubernetes `pkg/proxy/nftables/proxier.go` (servicePortPolicyClusterChain, servicePortEndpointChainName).
+ * Source: kubernetes `pkg/proxy/nftables/proxier.go` (servicePortChainNameBase, servicePortEndpointChainNameBase).
  */
 import type { EndpointInfo, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import { hash } from '../chain-names.ts'
