@@ -932,8 +932,8 @@
   name: qos-without-units
   mistake: Compares requests and limits with parseFloat, so 1Mi equals 1Gi.
   file: status/qos.ts
-  find: "limit !== undefined && limit === request"
-  replace: "limit !== undefined && Number.parseFloat(limit) === Number.parseFloat(request ?? '')"
+  find: "String(parseQuantity(quantity).nanos)"
+  replace: "String(Number.parseFloat(quantity))"
 - step: "5.6"
   name: zero-request-equals-the-limit
   mistake: Takes a request of zero for a missing one, and so for the limit.

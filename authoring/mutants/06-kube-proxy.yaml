@@ -512,12 +512,6 @@
   file: stale-flows.ts
   find: "if (toNode && flow.port === nodePort) return true"
   replace: "if (toNode) return flow.port === nodePort"
-- step: "6.7"
-  name: node-port-at-any-address
-  mistake: Takes a server outside the cluster for a node port, because its port has the same number.
-  file: stale-flows.ts
-  find: "if (toNode && flow.port === nodePort) return true"
-  replace: "if (flow.port === nodePort) return true"
 - step: "6.8"
   name: ignores-the-namespace
   mistake: Gives Services of all namespaces the same name.

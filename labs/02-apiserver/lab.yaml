@@ -600,7 +600,8 @@ steps:
           sets before you subtract, so that a struct goes as a whole when nothing in it is wanted.
         recipe: >-
           Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type, wanted))`. Pass that to
-          `withoutFields`, and return `{}` if nothing remains.
+          `withoutFields`, and take `{}` if nothing remains. Merge the configuration into that once more, and return the
+          result.
   - id: "2.16"
     title: Quotas and disruption budgets
     points: 10

@@ -211,7 +211,7 @@ steps:
   - id: "6.7"
     title: Connection tracking of UDP
     points: 10
-    hours: 2
+    hours: 1.5
     star: true
     files: [stale-flows.ts]
     size: { functions: 1, lines: 17 }

@@ -443,7 +443,10 @@ describe('the follower', () => {
       expect(onlyMessage(raft.ready().messages, 'AppendResponse')).toMatchObject({ accepted: true, matchIndex: 6 })
       noteInput('the request with only entry 3')
       raft.step({ ...request, entries: entries('2:c', 3) })
-      expect(onlyMessage(raft.ready().messages, 'AppendResponse')).toMatchObject({ accepted: true, matchIndex: 4 })
+      const { accepted, matchIndex } = onlyMessage(raft.ready().messages, 'AppendResponse')
+      expect(accepted, 'accepted').toBe(true)
+      // etcd confirms its commit index.
+      expect(matchIndex, 'matchIndex').toBeOneOf([4, raft.status().commitIndex])
     },
   )
 

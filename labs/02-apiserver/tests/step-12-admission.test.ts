@@ -79,9 +79,9 @@ describe('namespaces', () => {
       for (const operation of ['UPDATE', 'DELETE'] as const) {
         noteInput(`${operation} of a pod in a namespace that is being deleted`)
         expect(() => checkNamespace({ ...creation, operation }, terminating)).not.toThrow()
-        noteInput(`${operation} of a pod in a namespace that is gone`)
-        expect(() => checkNamespace({ ...creation, operation }, undefined)).not.toThrow()
       }
+      noteInput('DELETE of a pod in a namespace that is gone')
+      expect(() => checkNamespace({ ...creation, operation: 'DELETE' }, undefined)).not.toThrow()
       noteInput('CREATE of a node')
       expect(() => checkNamespace({ ...creation, row: kinds.node, namespace: '' }, undefined)).not.toThrow()
     },

@@ -2,7 +2,7 @@
  * Node-pressure eviction: before a node runs out of memory or disk space, the kubelet ends pods. It chooses them itself, so
  * that the kernel does not kill at random.
  *
- * Source: kubernetes `pkg/kubelet/eviction/helpers.go` (thresholdsMet, rankMemoryPressure, rankDiskPressure).
+ * Source: kubernetes `pkg/kubelet/eviction/helpers.go` (thresholdsMet, rankMemoryPressure, rankDiskPressureFunc).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'

@@ -5,7 +5,8 @@
  * actions, and when all is as it should be, there are none. So a kubelet that was restarted, or that missed ten events,
  * still does the right thing.
  *
- * Source: kubernetes `pkg/kubelet/kuberuntime/kuberuntime_manager.go` (computePodActions, podSandboxChanged).
+ * Source: kubernetes `pkg/kubelet/kuberuntime/kuberuntime_manager.go` (computePodActions), `util/util.go`
+ * (PodSandboxChanged).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'

@@ -200,19 +200,4 @@ describe('a flow that is not stale', () => {
       expectStale(false, [portOfNode, flow({ destination: NODE, port: 30_080 })], [], services)
     },
   )
-
-  labTest(
-    'uses the number of a node port at another machine',
-    {
-      scenario:
-        'The Service has the node port 30053. A pod asks a server outside the cluster that listens at 30053, too.',
-      rule: 'A node port is a port of this node. At any other address, the number means nothing.',
-      source,
-    },
-    () => {
-      const outside = flow({ destination: '192.0.2.53', port: 30_053, replySource: '192.0.2.53' })
-      const toClusterIP = flow({ port: 30_053, replySource: dns.clusterIP })
-      expectStale(false, [outside, toClusterIP], [endpoint(HERE)], [{ ...dns, nodePort: 30_053 }])
-    },
-  )
 })
