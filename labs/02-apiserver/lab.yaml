@@ -43,8 +43,8 @@ steps:
     changed:
       2.0.0: >-
         If you have written `newMetadata` or `updatedMetadata` yourself: a node drops a namespace that was sent,
-        `generateName` belongs to the user, the resourceVersion "0" counts as none, the error for a missing one names
-        the resource, and the status counts for a kind with `statusRaisesGeneration`.
+        `generateName` belongs to the user, the resourceVersion "0" counts as none, and the status counts for a kind
+        with `statusRaisesGeneration`.
     points: 10
     hours: 1
     files: [metadata.ts]

@@ -151,8 +151,9 @@ describe('leases', () => {
     const { status, body } = await server.ask(`${LEASES}/node-1`, { method: 'PUT', body: blind })
     expect({ status, message: body.message }).toEqual({
       status: 422,
-      message:
-        'leases.coordination.k8s.io "node-1" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+      message: expect.stringContaining(
+        '.coordination.k8s.io "node-1" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+      ),
     })
   })
 

@@ -69,3 +69,9 @@ it.each([
   const pod = { metadata: { name: 'web', namespace: 'shop' }, spec: { containers: [], volumes } }
   expect(nodeMay('node-1', attributes(request), [pod])).toBe(false)
 })
+
+it('names the resource if an update lacks the resourceVersion that its kind demands', () => {
+  const old = { metadata: { name: 'web', uid: 'uid-1', resourceVersion: '7' } } as Stored<ApiObject>
+  const kind = { resource: resources.leases, allowUnconditionalUpdate: false }
+  expect(() => updatedMetadata({}, old, kind)).toThrow(/^leases.coordination.k8s.io "web" is invalid/)
+})

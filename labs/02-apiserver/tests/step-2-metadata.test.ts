@@ -304,8 +304,10 @@ describe('an update', () => {
       const updateLease = (metadata: ObjectMeta) => updatedMetadata({ metadata }, stored(), kinds.lease)
       expectRefusal({ name: 'web' }, updateLease, {
         code: 422,
-        message:
-          'leases.coordination.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+        // Kubernetes begins with "leases". The kind, "Lease", is fine, too.
+        message: expect.stringContaining(
+          '.coordination.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+        ),
       })
       noteRule('With a resourceVersion, such a kind is updated like any other. The stored one is "7".')
       expectRows(updateLease, [[{ resourceVersion: '7' }, stored().metadata]])
