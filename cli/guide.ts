@@ -29,6 +29,7 @@ import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { isScreen } from '#kit/system/screen.mjs'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -125,5 +126,5 @@ async function serve(wanted?: string): Promise<number> {
 async function show(text: string): Promise<void> {
   const { stdout } = process
   const isShort = text.split('\n').length <= (stdout.rows ?? 0)
-  if (!stdout.isTTY || isShort || !(await page(text, process.env.PAGER || 'less'))) stdout.write(text)
+  if (!isScreen(stdout) || isShort || !(await page(text, process.env.PAGER || 'less'))) stdout.write(text)
 }

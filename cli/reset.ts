@@ -8,7 +8,7 @@
  * or its chapter: `npm run reset scheduler`. Its lessons then begin again.
  */
 
-import { cpSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { readCatalog, type Step } from '#course/catalog.ts'
@@ -37,6 +37,12 @@ import { copyInto } from './shell/user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {
   const { positionals } = parseArgs({ args, allowPositionals: true, options: {} })
+  if (positionals.length > 1) {
+    throw new UsageError(
+      `Nothing was reset, because you have named more than one thing: ${positionals.join(' ')}. Name one lab, one ` +
+        'step or one chapter, as in: npm run reset 3.2',
+    )
+  }
   const chapters = readChapters(root)
   const word = chapters.find(({ id }) => id === positionals[0])?.step ?? positionals[0]
   const { lab, step } = selectLab(readCatalog(), word, 'reset')
@@ -65,7 +71,7 @@ export async function main(args: string[]): Promise<number> {
   }
   if (hadLessons) {
     const copy = `${backupFolder(root, 'record', new Date())}/${basename(RECORD_FILE)}`
-    cpSync(join(root, RECORD_FILE), join(root, copy))
+    writeFiles(root, [[copy, readFileSync(join(root, RECORD_FILE))]])
     forgetChapter(root, chapter)
     console.log(`Your record of the lessons is saved. To get it back: npm run import ${copy}`)
   }
@@ -79,7 +85,7 @@ export async function main(args: string[]): Promise<number> {
     [...shared].map(([path, text]) => [path, fromEditable(text)]),
   )
   const name = step ? `Step ${step.id} (${step.title})` : `Lab ${lab.number} (${lab.title})`
-  const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? `${lab.number}.1`}`
+  const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? lab.number}`
   console.log(`${name} is reset. Start with: npm run ${start}`)
   return 0
 }

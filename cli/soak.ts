@@ -29,6 +29,7 @@ import { $ } from 'zx'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { isScreen } from '#kit/system/screen.mjs'
 import { describeCounts } from '#simulation/rules/write-counts.ts'
 import { abortedByCtrlC, runCommand } from '#tests/command.ts'
 import { ALL_LABS, checkOwnCode } from '#tests/own-code.ts'
@@ -171,7 +172,7 @@ function createProgress({ target, seeds }: Range) {
     show(done: number) {
       const leftMs = ((performance.now() - begunMs) / done) * (seeds - done)
       const text = `${target}: ${done} of ${seeds} seeds went well, ${Math.ceil(leftMs / 1000)} s left`
-      if (process.stderr.isTTY) line.show(text)
+      if (isScreen(process.stderr)) line.show(text)
       else if (done % step === 0 && done < seeds) console.error(text)
     },
     clear: () => line.clear(),

@@ -3,6 +3,7 @@
  *
  * It checks Node, installs what is missing, and hands over to the command's own file beside it.
  */
+
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import modules from 'node:module'
@@ -10,6 +11,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { handOverCaches } from '#kit/system/hand-over.mjs'
+import { isScreen } from '#kit/system/screen.mjs'
 import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
@@ -225,7 +227,7 @@ async function runBare() {
 /** Loads the command's TypeScript into this process: a second Node would cost the learner's time on every run. */
 async function runHere() {
   // Vitest's colours would also go into files.
-  if (kind === 'vitest' && !process.stdout.isTTY && !process.env.FORCE_COLOR) process.env.NO_COLOR ??= '1'
+  if (kind === 'vitest' && !isScreen(process.stdout) && !process.env.FORCE_COLOR) process.env.NO_COLOR ??= '1'
   const compiled = await compiledFile()
   // First, because the hook would make the loading of Vitest's many modules slower.
   if (!compiled && kind === 'vitest') await import('vitest/node')

@@ -45,7 +45,7 @@
  *
  * `--without COMPONENTS`: do not start these components, such as kube-scheduler, so that you can run them yourself.
  *
- * `--detach`: return when the cluster is ready; it continues to run.
+ * `--detach`: return when the cluster is ready; it continues to run. The exit code is 1 if it does not work as it should.
  *
  * `--trace`: record what the components do, for "npm run cluster -- journey pod/web-1".
  *
@@ -202,7 +202,7 @@ async function bootDetached(flags: UpFlags): Promise<number> {
   }
   const { report } = result
   if (report.ready) sayHowToUse(directory, flags, report.outcome)
-  return report.ready ? 0 : 1
+  return report.ready && report.outcome.faults.length === 0 ? 0 : 1
 }
 
 function tail(file: string, lines: number): string {

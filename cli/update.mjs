@@ -1,19 +1,21 @@
 /**
  * `npm run update [-- remote | FILE.zip | FOLDER]`: updates the kit to the newest version and keeps your work, committed or not.
  *
- * A copy of your files is saved in `.lab/backups`. The remote is the name or the address of a repository; without it, the update
- * comes from the repository that you cloned. If your course hands out the kit as a zip, name the new zip, or its
- * folder if your browser has unpacked it.
+ * A copy of your files is saved in `.lab/backups`. The remote is the name or the address of a repository, and later updates
+ * remember it. Without one, the update comes from the repository that you cloned, and from the remote "upstream" if you
+ * have one. If your course hands out the kit as a zip, name the new zip, or its folder if your browser has unpacked it.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { installPackages } from './install/install-packages.mjs'
+import { fetchNewest, git, remember, usualSources } from './update/sources.mjs'
 
 const kit = join(import.meta.dirname, '..')
 const OTHER_WAYS = `Does your course hand out a zip? Then name the new one, or its unpacked folder: npm run update -- FILE.zip
 Was this folder made by "brain-and-muscle new"? Then install the new package, and run that command again.`
-const BRANCH = 'main'
+/** Only an edition for a class has this file. */
+const HANDED_OUT = '.handed-out.json'
 /** Every version with an updater has this file, and the remote may have an earlier one. */
 const SCRIPT = 'kit/workshop/update/take-version.mjs'
 
@@ -39,16 +41,58 @@ export function main(args) {
     console.error(OTHER_WAYS)
     return 1
   }
-  const remote = args[0] ?? usualRemote()
-  if (!remote) {
+  const [named] = args
+  const sources = named ? [{ remote: named }] : usualSources()
+  if (sources.length === 0) {
     console.error(`Which of your remotes has the kit? ${git('remote').join(', ') || 'You have none.'}`)
     console.error('Name one, or an address: npm run update -- upstream')
     console.error(OTHER_WAYS)
     return 2
   }
-  console.error(`Fetching the newest version from ${remote} …`)
-  const commit = fetch(remote)
-  if (!commit) return 1
+  const outcomes = sources.map((source, at) => takeFrom(source, at > 0))
+  if (outcomes.includes('failed')) return 1
+  if (named) remember(named)
+  else if (!outcomes.includes('updated')) {
+    console.log(
+      'If that is your own copy or your own branch, name the repository of your course: npm run update -- ADDRESS',
+    )
+  }
+  return 0
+}
+
+/**
+ * @param {import('./update/sources.mjs').Source} source
+ * @param {boolean} isSecond whether the learner has neither cloned nor named this remote
+ * @returns {'updated' | 'nothing new' | 'failed'}
+ */
+function takeFrom(source, isSecond) {
+  const { remote } = source
+  console.error(`Looking for a new version in ${remote} …`)
+  const newest = fetchNewest(source)
+  if (!newest) return 'failed'
+  const { commit, branch } = newest
+  const isInterrupted = existsSync(join(kit, '.lab', 'update', 'plan.json'))
+  if (git('merge-base', commit, 'HEAD')[0] === commit && !isInterrupted) {
+    console.log(`The branch ${branch} of ${remote} has nothing new.`)
+    return 'nothing new'
+  }
+  if (
+    isSecond &&
+    existsSync(join(kit, HANDED_OUT)) &&
+    git('rev-parse', '--verify', '--quiet', `${commit}:${HANDED_OUT}`).length === 0
+  ) {
+    console.log(`${remote} is not an edition for a class, as your kit is, so nothing was taken from it.`)
+    return 'nothing new'
+  }
+  return runUpdater(remote, commit) === 0 ? 'updated' : 'failed'
+}
+
+/**
+ * The new version does the update itself. Returns the exit code.
+ * @param {string} remote
+ * @param {string} commit
+ */
+function runUpdater(remote, commit) {
   const script = spawnSync('git', ['show', `${commit}:${SCRIPT}`], { encoding: 'utf8' })
   if (script.status !== 0) {
     console.error(
@@ -80,34 +124,4 @@ function takeZip(file) {
   const program = join(kit, 'cli', 'update', 'take-zip.ts')
   const args = ['--import', 'tsx', program, process.cwd(), resolve(file)]
   return spawnSync(process.execPath, args, { cwd: kit, stdio: 'inherit' }).status ?? 1
-}
-
-/** The remote that the branch follows, or the only one, or `origin`. */
-function usualRemote() {
-  const [branch = ''] = git('branch', '--show-current')
-  const [followed] = git('config', `branch.${branch}.remote`)
-  const all = git('remote')
-  return [followed, all.length === 1 ? all[0] : undefined, 'origin'].find((name) => name && all.includes(name))
-}
-
-/**
- * The newest commit. Without a network, the newest that was fetched before.
- * @param {string} remote
- */
-function fetch(remote) {
-  const result = spawnSync('git', ['fetch', '--quiet', remote, BRANCH], { encoding: 'utf8' })
-  if (result.status === 0) return git('rev-parse', 'FETCH_HEAD')[0]
-  const [known] = git('rev-parse', '--verify', '--quiet', `refs/remotes/${remote}/${BRANCH}`)
-  console.error(`Cannot fetch from ${remote}: ${result.stderr.trim().split('\n')[0]}`)
-  console.error(known ? 'The update continues with the version that was fetched before.' : 'Nothing has changed.')
-  return known
-}
-
-/**
- * The lines of the answer; none when git has no answer.
- * @param {string[]} args
- */
-function git(...args) {
-  const result = spawnSync('git', args, { encoding: 'utf8' })
-  return result.status === 0 ? result.stdout.split(/\r?\n/).filter(Boolean) : []
 }

@@ -1,11 +1,12 @@
 /** `npm run cluster -- explain` and `journey`: the subcommands about one pod. */
 
-import { writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { startCommand } from '#cluster/processes/start-command.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { registerHook } from '#loading/hook.mjs'
@@ -53,8 +54,12 @@ export async function journey(
   const podName = podNameOf(pod)
   const { journeyOf } = await import('#pages/journey/journey-of.ts')
   const { renderJourney } = await import('#pages/journey/render-journey.ts')
+  const { isPageOfKit } = await import('#pages/picture/render-page.ts')
   const story = journeyOf(clusterDirectory(name), namespace, podName)
   const file = output ?? `journey-${podName}.html`
+  if (existsSync(file) && !isPageOfKit(readFileSync(file, 'utf8'))) {
+    throw new UsageError(`${file} exists, and the kit has not written it. Name another file with -o.`)
+  }
   writeFileSync(file, renderJourney(`${namespace}/${podName}`, story))
   console.log(`Open this page in a browser, keep it, or send it: ${file}`)
 }

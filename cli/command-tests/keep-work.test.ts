@@ -73,6 +73,16 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(readFileSync(join(root, SRC, 'size.ts'))).toEqual(helper)
   })
 
+  it('resets nothing if more than one thing is named', async () => {
+    for (const words of [
+      ['3', '3'],
+      ['3.3', 'fitsResources'],
+    ]) {
+      const { exitCode, stderr } = await runCommand(['reset', ...words], root)
+      expect([exitCode, stderr]).toEqual([2, expect.stringContaining('Nothing was reset')])
+    }
+  })
+
   it('keeps an exported helper when its step is reset, because other steps may use it', async () => {
     const file = 'labs/03-scheduler/src/cache.ts'
     const parts = unwrittenParts(read(file))

@@ -5,12 +5,19 @@ import { readExports } from '#course/migrate/homes.ts'
 import { repositoryRoot as edition } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { describeWritten, hasEdition, writeEdition } from '../edition/write-edition.ts'
+import { describeRunningClusters } from '../update/running-clusters.ts'
 
 const [folder = ''] = process.argv.slice(2)
-if (hasEdition(folder)) {
+const running = describeRunningClusters(folder)
+if (running) {
+  console.error(running)
+  process.exitCode = 1
+} else if (hasEdition(folder)) {
   const files = new Map(listFiles(edition, true).map((path) => [path, readFileSync(join(edition, path))]))
   const written = writeEdition(folder, files, readExports(edition))
-  console.log([...describeWritten(written), 'You have the new version. Continue with: npm run lab'].join('\n'))
+  console.log(
+    [...describeWritten(written), 'You have the version of that download. Continue with: npm run lab'].join('\n'),
+  )
 } else {
   console.error(
     `${folder} was not handed out as a zip. Without a file, "npm run update" takes the new version from your repository.`,

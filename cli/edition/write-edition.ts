@@ -14,7 +14,7 @@ import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { renameSync } from '#kit/system/files.mjs'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
-import { mergeVersions } from '../update/merge-versions.ts'
+import { changedStepLines, mergeVersions } from '../update/merge-versions.ts'
 import type { Entry, Tree } from '../update/repository.ts'
 import { pagesOfDeletedText } from './moved-steps.ts'
 import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
@@ -31,6 +31,8 @@ export interface Written {
   readonly previous: string | undefined
   /** Labs in which somebody's work was migrated into the new stubs. */
   readonly migrated: readonly string[]
+  /** The steps with somebody's work that ask for something new, a sentence each. */
+  readonly changedSteps: readonly string[]
   /** What to look at, a line each. */
   readonly notes: readonly string[]
 }
@@ -101,8 +103,10 @@ export function writeEdition(
     .map(([path, { id }]) => [path, texts.get(id)!] as const)
   const newHashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))
   writeFiles(folder, [...files, [HANDED_OUT, JSON.stringify(newHashes)]])
+  const { changedSteps } = merged
   const migrated = new Set(merged.migrated.map((path) => path.split('/')[1]!))
-  if (!isTeachers || !previous) return { previous, migrated: [...migrated], notes: [...notes, ...merged.notes] }
+  if (!isTeachers || !previous)
+    return { previous, migrated: [...migrated], changedSteps, notes: [...notes, ...merged.notes] }
 
   writeFiles(
     join(folder, previous),
@@ -121,7 +125,7 @@ export function writeEdition(
     ...restored.map((path) => `${path} is back, because the edition cannot run without it`),
     ...merged.notes.map((note) => note.replace(/yours is kept as .*/, 'yours is in the previous version')),
   )
-  return { previous, migrated: [...migrated], notes }
+  return { previous, migrated: [...migrated], changedSteps, notes }
 }
 
 /** Earlier versions left `.mine` files in a teacher's folder. Returns the paths of those that were still there. */
@@ -185,9 +189,10 @@ function readWork(
 }
 
 /** What the owner of the folder should know, a line each. */
-export function describeWritten({ previous, migrated, notes }: Written): string[] {
+export function describeWritten({ previous, migrated, changedSteps, notes }: Written): string[] {
   return [
     ...(migrated.length > 0 ? [`The written parts of ${migrated.join(', ')} are in the new version, too.`] : []),
+    ...changedStepLines({ changedSteps }),
     ...(previous ? [`The previous version is in ${previous}`] : []),
     ...(notes.length > 0 ? ['Please check these files:', ...notes.map((note) => `  ${note}`)] : []),
   ]

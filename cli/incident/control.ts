@@ -49,14 +49,15 @@ export async function isRunning(): Promise<boolean> {
 export async function stopServer(): Promise<boolean> {
   const pid = readJsonFile<Opened>(OPENED)?.pid
   const hasAnswered = (await control('stop')) !== undefined
-  // The number may be that of another process by now.
-  const isOurs = pid !== undefined && (hasAnswered || commandLine(pid).includes(PROGRAMS))
+  // The id may be that of another process by now, or one of another container. Some systems tell no command lines.
+  const line = pid === undefined ? '' : commandLine(pid)
+  const isOurs = pid !== undefined && (line === '' ? hasAnswered : line.includes(PROGRAMS))
   try {
     if (isOurs) process.kill(pid, 'SIGKILL')
   } catch {
     // It has ended by itself.
   }
-  return isOurs
+  return isOurs || hasAnswered
 }
 
 /** Undefined if the file is missing or damaged. The next start writes a new one. */

@@ -41,9 +41,11 @@ export function writeSaved(saved: Saved): void {
   writeJsonFile(places.saved, saved)
 }
 
-/** Makes room for another seed. That seed may have another bug, so the copy of the code is set aside. */
+/** Makes room for another seed. That seed may have another bug, so the moves and the copy of the code are set aside. */
 export function clearSaved(id: string): void {
   const { saved, seed, hints, files, code } = placesOf(id)
+  if (readSaved(id)?.moves.length)
+    console.log(`Your moves with the earlier seed were moved to ${setAside(saved, 'earlier')}.`)
   for (const path of [saved, seed, hints, files]) rmSync(path, { recursive: true, force: true })
   if (existsSync(code)) console.log(`Your earlier copy of the code was moved to ${setAside(code, 'earlier')}.`)
 }

@@ -5,11 +5,13 @@
  * Learners and teachers get only `dependencies`. The tools in `devDependencies` are about half of the whole size, so
  * they are added when a command needs them.
  */
+
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
+import { isScreen } from '#kit/system/screen.mjs'
 import { createDraft, removeDrafts, withLock } from './install-drafts.mjs'
 import { hasDamagedProgram, isNeededHere, runsHere } from './native-packages.mjs'
 import { runNpm } from './run-npm.mjs'
@@ -24,6 +26,7 @@ import { runNpm } from './run-npm.mjs'
 /** npm's own record of what it has installed. */
 const RECORD = join('node_modules', '.package-lock.json')
 const PROGRAMS = join('node_modules', '.bin')
+const KINDS_OF_DEPENDENCY = ['dependencies', 'devDependencies', 'optionalDependencies']
 const MAX_CAUSE_LINES = 6
 /** npm puts the registry that it is set up for in the place of this host. */
 const ANY_REGISTRY = 'registry.invalid'
@@ -54,6 +57,12 @@ export function installPackages(root, { needsTools = false, triesPrograms = fals
     ? 'The command continues with the packages that were installed before.'
     : 'Solve this problem, then run the command again.'
   console.error(`${failure}\n\nThe installation failed (see above). ${next}`)
+  const locked = readJson(join(root, 'package-lock.json'))?.packages
+  const added = locked ? packagesBeyondLock(root, locked) : []
+  if (added.length > 0)
+    console.error(
+      `If you have added ${added.join(' or ')} to package.json, it may not fit the kit's packages. Change or remove it there.`,
+    )
   if (!canContinue) process.exit(1)
 }
 
@@ -167,7 +176,7 @@ function addAddresses(wanted) {
 
 /** In a terminal only. @param {string} root @param {Packages | undefined} wanted */
 function showProgress(root, wanted) {
-  if (!process.stderr.isTTY || !wanted) return undefined
+  if (!isScreen(process.stderr) || !wanted) return undefined
   const folders = Object.entries(wanted).flatMap(([path, { optional }]) =>
     path === '' || optional ? [] : [join(root, path)],
   )
@@ -185,17 +194,16 @@ function causeOf(output) {
 }
 
 /**
- * By npm's own record. Undefined if one of them has been deleted, or if they do not run here: a dev container shares its
+ * By npm's own record. Undefined if that is damaged, if one of them has been deleted, or if they do not run here: a dev container shares its
  * folder with a host of another platform.
  *
  * @param {string} root
  * @returns {Packages | undefined}
  */
 function installedPackages(root) {
-  const record = join(root, RECORD)
-  if (!existsSync(record)) return undefined
-  /** @type {Packages} */
-  const packages = readJson(record).packages
+  /** @type {Packages | undefined} */
+  const packages = readJson(join(root, RECORD))?.packages
+  if (!packages) return undefined
   return Object.values(packages).every(runsHere) && areAllPresent(root, packages) ? packages : undefined
 }
 
@@ -216,8 +224,8 @@ function hasAll(installed, wanted) {
 }
 
 /**
- * What package-lock.json lists. Undefined in a new workshop, which gets this file with its first installation, and in one with a
- * newer package.json.
+ * What package-lock.json lists. Undefined in a new workshop, which gets this file with its first installation, and
+ * if package.json asks for other packages, as after an update that has kept the learner's own.
  *
  * @param {string} root
  * @returns {Packages | undefined}
@@ -225,13 +233,37 @@ function hasAll(installed, wanted) {
 function wantedPackages(root) {
   const lock = join(root, 'package-lock.json')
   if (!existsSync(lock)) return undefined
-  const { packages } = readJson(lock)
-  const { dependencies } = readJson(join(root, 'package.json'))
-  const isCurrent = Object.entries(dependencies).every(([name, range]) => packages['']?.dependencies?.[name] === range)
-  return isCurrent ? packages : undefined
+  const { packages } = readKitJson(
+    root,
+    'package-lock.json',
+    'If you have no other copy, delete it: the next command writes it again.',
+  )
+  return packagesBeyondLock(root, packages).length === 0 ? packages : undefined
 }
 
-/** @param {string} file */
+/** The names that package.json asks for, and the lock does not have in that range. @param {string} root @param {Packages | undefined} locked */
+function packagesBeyondLock(root, locked) {
+  const manifest = readKitJson(root, 'package.json', 'Correct it, then run the command again.')
+  const ownEntry = /** @type {Record<string, Record<string, string> | undefined>} */ (locked?.[''] ?? {})
+  return KINDS_OF_DEPENDENCY.flatMap((kind) =>
+    Object.entries(manifest[kind] ?? {}).flatMap(([name, range]) => (ownEntry[kind]?.[name] === range ? [] : [name])),
+  )
+}
+
+/** Ends the process if the file is damaged. @param {string} root @param {string} name @param {string} remedy */
+function readKitJson(root, name, remedy) {
+  const value = readJson(join(root, name))
+  if (value) return value
+  console.error(`${join(root, name)} is damaged: it is not valid JSON. A merge may have left its markers there.`)
+  console.error(`With Git, "git checkout HEAD -- ${name}" restores the committed file. ${remedy}`)
+  process.exit(1)
+}
+
+/** Undefined if the file is missing or damaged. @param {string} file */
 function readJson(file) {
-  return JSON.parse(readFileSync(file, 'utf8'))
+  try {
+    return JSON.parse(new TextDecoder().decode(readFileSync(file)))
+  } catch {
+    return undefined
+  }
 }

@@ -101,6 +101,23 @@ it('a command stops if it needs the development tools, and they cannot be downlo
   expect(install('offline', {}, { needsTools: true })).toEqual({ status: 1, stderr, hasEarlier: true })
 })
 
+it('a damaged record of npm counts as no installation, and a damaged lock is named', () => {
+  have(WANTED)
+  writeFiles(root, { 'node_modules/.package-lock.json': '' })
+  expect(install('online')).toMatchObject({ status: 0, hasEarlier: false })
+  writeFiles(root, { 'package-lock.json': '{\n<<<<<<< HEAD' })
+  expect(install('online')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^\S*package-lock.json is damaged/),
+  })
+})
+
+it("installs a learner's own tool that the lock lacks, and names it if that fails", () => {
+  have(WANTED)
+  writeFiles(root, { 'package.json': '{"type":"module","devDependencies":{"prettier":"^3"}}' })
+  expect(install('offline').stderr).toContain('If you have added prettier to package.json')
+})
+
 it('a command uses the installed packages if new ones cannot be downloaded', () => {
   have({ 'node_modules/@some/tool': { version: '1.0.0' } })
   const stderr = expect.stringContaining(

@@ -4,6 +4,7 @@ import type { BootOptions, StartedComponents } from '#cluster/boot/boot-options.
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import type { LoadAnswer } from '#cluster/processes/control-socket.ts'
 import { stripAnsi } from '#course/terminal/layout.ts'
+import { isScreen } from '#kit/system/screen.mjs'
 import { parseMine } from '#loading/component-sources.ts'
 import type { UpFlags } from '../up/cluster-options.ts'
 import { checkAtStart } from './check-at-start.ts'
@@ -17,7 +18,7 @@ import { type SaveWatch, watchSaves } from './watch-saves.ts'
 
 const FOLLOW_EVERY_MS = 100
 /** Clears the line in which the boot shows its progress. */
-const CLEAR_LINE = process.stdout.isTTY ? '\r\u001b[K' : ''
+const CLEAR_LINE = isScreen(process.stdout) ? '\r\u001b[K' : ''
 
 /** Resolves with options for the boot, once there is code to start with. */
 export async function showOwnCode(flags: UpFlags): Promise<Pick<BootOptions, 'texts' | 'onStarted'>> {

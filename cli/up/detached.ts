@@ -3,8 +3,10 @@
  *
  * Until then the two belong together: when the first is interrupted or gone, the second stops the cluster.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process'
 import { openSync } from 'node:fs'
+import { isScreen } from '#kit/system/screen.mjs'
 import { type Interruption, leaveAtOnce } from './interruption.ts'
 import type { StartupResult } from './messages.ts'
 
@@ -53,7 +55,7 @@ export async function runDetached(
     child.on('message', (message) => {
       if (typeof message !== 'string') resolve(message as DetachedReport)
       // A terminal shows this line already, because its moving line follows the log.
-      else if (!process.stdout.isTTY) console.log(message)
+      else if (!isScreen(process.stdout)) console.log(message)
     })
     child.once('exit', () => resolve(undefined))
     child.once('error', () => resolve(undefined))

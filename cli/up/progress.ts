@@ -8,6 +8,7 @@ import type { BootPhase } from '#cluster/boot/boot-context.ts'
 import { isCriRuntime } from '#cluster/data/runtime-names.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { paint } from '#course/terminal/stdout-paint.ts'
+import { isScreen } from '#kit/system/screen.mjs'
 import type { UpFlags } from './cluster-options.ts'
 
 const LAST_PHASES: readonly BootPhase[] = ['components', 'nodes']
@@ -47,7 +48,7 @@ export async function bootWithProgress(
     if (phase !== current && !LAST_PHASES.includes(current)) endPhase(current, 'passed')
     current = phase
     const text = detail ? `${titles[phase]}: ${detail}` : titles[phase]
-    if (process.stdout.isTTY) progress.show(text)
+    if (isScreen(process.stdout)) progress.show(text)
     else if (text !== shown) console.log(`❯ ${text}`)
     if (isSlow && text !== shown) onSlowWork(`❯ ${text}`)
     shown = text

@@ -78,9 +78,36 @@ describe('the commands that take a new version', () => {
     expect(readFileSync(join(clone, 'news.md'), 'utf8')).toBe('More.\n')
   })
 
+  it('say where they have looked, ask the remote upstream of a fork, and remember a named remote', () => {
+    const update = (...args: string[]) =>
+      spawnSync(process.execPath, ['cli/start.mjs', 'update', ...args], { cwd: clone, env, encoding: 'utf8' })
+    const fork = join(folder, 'fork')
+    git(folder, 'clone', '--quiet', '--bare', kit, fork)
+    git(clone, 'remote', 'set-url', 'origin', fork)
+    git(kit, 'branch', '--move', 'trunk')
+    writeFileSync(join(kit, 'news.md'), 'Even more.\n')
+    commit('Newest')
+    expect(update().stdout).toMatch(/^The branch main of origin has nothing new\.\n.*npm run update -- ADDRESS/)
+
+    git(clone, 'remote', 'add', 'upstream', join(folder, 'gone'))
+    expect(update()).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('Cannot look for a new version in upstream'),
+    })
+    git(clone, 'remote', 'set-url', 'upstream', kit)
+    expect(update().status).toBe(0)
+    expect(readFileSync(join(clone, 'news.md'), 'utf8')).toBe('Even more.\n')
+
+    git(clone, 'remote', 'remove', 'upstream')
+    update(kit)
+    expect(update().stdout).toContain(`The branch trunk of ${kit} has nothing new.`)
+  })
+
   it('install missing packages as every command does, and change nothing if that fails', () => {
     const fresh = join(folder, 'fresh')
     git(folder, 'clone', '--quiet', kit, fresh)
+    writeFileSync(join(kit, 'news.md'), 'The latest.\n')
+    commit('Latest')
     const npm = join(folder, 'npm.js')
     writeFileSync(npm, "console.error(process.argv.join(' '), process.env.npm_config_allow_scripts); process.exit(1)")
     const { status, stderr } = spawnSync(process.execPath, ['cli/start.mjs', 'update'], {
@@ -105,7 +132,7 @@ describe('the commands that take a new version', () => {
     expect(run(inner, ['cli/start.mjs', 'update', kit])).toMatchObject(refusal)
     expect(existsSync(join(outer, '.git', 'FETCH_HEAD'))).toBe(false)
 
-    git(outer, 'fetch', '--quiet', kit, 'main')
+    git(outer, 'fetch', '--quiet', kit, 'HEAD')
     for (const cwd of [outer, inner, join(inner, 'labs')]) {
       expect(run(cwd, ['--input-type=module', '-'], readFileSync(join(root, BOOTSTRAP), 'utf8'))).toMatchObject(refusal)
     }

@@ -2,6 +2,7 @@
 import { copyFileSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { backupFolder } from '#course/stubs/stub-tree.ts'
+import { fromEditable } from '#kit/editable-text.ts'
 import type { Repository } from './repository.ts'
 
 /**
@@ -25,17 +26,18 @@ export function keepCopy(
 
   const folder = backupFolder(repository.root, 'update', now)
   for (const path of changed) {
-    const from = join(repository.root, path)
+    const from = fromEditable(join(repository.root, path))
     if (lstatSync(from).isFile()) copyFileSync(from, ready(join(repository.root, folder, path)))
   }
   const texts = repository.readTexts(staged.map(([, { id }]) => id))
   for (const [path, { id }] of staged) {
-    writeFileSync(ready(join(repository.root, folder, 'staged', path)), texts.get(id)!)
+    writeFileSync(ready(join(repository.root, folder, 'staged', path)), fromEditable(texts.get(id)!))
   }
   return folder
 }
 
-function ready(file: string): string {
-  mkdirSync(dirname(file), { recursive: true })
-  return file
+/** Creates the file's folder. The result is bytes, because a name need not be UTF-8. */
+function ready(file: string): Buffer {
+  mkdirSync(fromEditable(dirname(file)), { recursive: true })
+  return fromEditable(file)
 }

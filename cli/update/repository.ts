@@ -1,7 +1,8 @@
 /** What `npm run update` asks of git: files of commits, and the learner's working files as git sees them, without touching either. */
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdirSync, rmdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, rmdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { fromEditable, toEditable } from '#kit/editable-text.ts'
 
 /** A file of a tree: `100644` and the id of its content. */
 export interface Entry {
@@ -40,7 +41,8 @@ export class Repository {
   }
 
   run(args: readonly string[], options: CallOptions = {}): string {
-    return this.#call(args, options).toString('utf8')
+    // File names, like texts, may have bytes that are not UTF-8.
+    return toEditable(this.#call(args, options))
   }
 
   /** The output's first line; undefined when git has no answer. */
@@ -70,8 +72,12 @@ export class Repository {
     )
   }
 
-  /** The learner's files as they lie there, new ones included: the id of a tree that keeps them. */
-  saveWorkingFiles(): string {
+  /**
+   * Returns the id of a tree that keeps the learner's files as they lie there, new ones included.
+   *
+   * @param target a commit. Its files would overwrite ignored files with the same names, so these are kept, too
+   */
+  saveWorkingFiles(target?: string): string {
     const index = join(this.scratch, 'working-files')
     const original = join(this.gitFolder, 'index')
     copyFileSync(original, index)
@@ -79,6 +85,11 @@ export class Repository {
     const writtenAt = Math.floor(statSync(original).mtimeMs / 1000)
     utimesSync(index, writtenAt, writtenAt)
     this.run(['add', '--all', '.'], { index })
+    const known = new Set(this.run(['ls-files', '-z'], { index }).split('\0'))
+    const isIgnoredFile = (path: string) =>
+      !known.has(path) && existsSync(join(this.root, path)) && statSync(join(this.root, path)).isFile()
+    const ignored = target === undefined ? [] : [...this.treeOf(target).keys()].filter(isIgnoredFile)
+    this.run(['update-index', '--add', '-z', '--stdin'], { index, input: ignored.map((path) => `${path}\0`).join('') })
     return this.run(['write-tree'], { index }).trim()
   }
 
@@ -92,7 +103,7 @@ export class Repository {
     for (const id of wanted) {
       const lineEnd = output.indexOf('\n', at)
       const size = Number(output.toString('utf8', at, lineEnd).split(' ')[2])
-      texts.set(id, output.toString('utf8', lineEnd + 1, lineEnd + 1 + size))
+      texts.set(id, toEditable(output.subarray(lineEnd + 1, lineEnd + 1 + size)))
       at = lineEnd + size + 2
     }
     return texts
@@ -102,7 +113,7 @@ export class Repository {
     if (texts.length === 0) return []
     const folder = join(this.scratch, 'texts')
     mkdirSync(folder, { recursive: true })
-    for (const [index, text] of texts.entries()) writeFileSync(join(folder, String(index)), text)
+    for (const [index, text] of texts.entries()) writeFileSync(join(folder, String(index)), fromEditable(text))
     const input = texts.map((_, index) => `.lab/update/texts/${index}\n`).join('')
     const ids = this.run(['hash-object', '-w', '--no-filters', '--stdin-paths'], { input }).trim().split('\n')
     rmSync(folder, { recursive: true })
@@ -120,10 +131,10 @@ export class Repository {
   /** Merges line by line; undefined when both sides changed the same lines. */
   mergeTexts(mine: string, base: string, theirs: string): string | undefined {
     const files = ['mine', 'base', 'theirs'].map((name) => join(this.scratch, name))
-    for (const [index, text] of [mine, base, theirs].entries()) writeFileSync(files[index]!, text)
+    for (const [index, text] of [mine, base, theirs].entries()) writeFileSync(files[index]!, fromEditable(text))
     const result = spawnSync('git', ['merge-file', '-p', ...files], { cwd: this.root, maxBuffer: MAX_BYTES })
     for (const file of files) rmSync(file)
-    return result.status === 0 ? result.stdout.toString('utf8') : undefined
+    return result.status === 0 ? toEditable(result.stdout) : undefined
   }
 
   /** Puts files of a tree in the working folder, as a checkout would, and removes those that the tree does not have. */
@@ -156,7 +167,7 @@ export class Repository {
   #call(args: readonly string[], { input, index }: CallOptions): Buffer {
     const result = spawnSync('git', ['-c', 'core.quotePath=false', ...args], {
       cwd: this.root,
-      input: input ?? '',
+      input: fromEditable(input ?? ''),
       maxBuffer: MAX_BYTES,
       env: index ? { ...process.env, GIT_INDEX_FILE: index } : process.env,
     })

@@ -2,7 +2,7 @@
  * The first part of an update. It needs nothing but Node and git, because a learner's old version runs it before anything of the new
  * version is there:
  *
- *     git fetch origin main
+ *     git fetch origin HEAD
  *     git show FETCH_HEAD:cli/update/take-version.mjs | node --input-type=module -
  *
  * It puts the new version's files into `.lab/update/version` and lets that version's `main.ts` do the rest. An argument names another
@@ -30,7 +30,7 @@ async function main(target) {
   if (!root) return fail('This is not a clone of Brain & Muscle. Go to its folder, then run the commands again.')
   if (!isKitAtTop(root)) return fail(NOT_ITS_OWN)
   const commit = git(root, ['rev-parse', '--verify', '--quiet', `${target}^{commit}`])
-  if (!commit) return fail(`There is no commit ${target}. Run "git fetch origin main" first.`)
+  if (!commit) return fail(`There is no commit ${target}. Run "git fetch origin HEAD" first.`)
 
   const version = join(root, '.lab', 'update', 'version')
   const index = join(root, '.lab', 'update', 'version-index')

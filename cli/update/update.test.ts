@@ -9,6 +9,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { commandLine } from '#kit/system/processes.ts'
+import { findBase } from './find-base.ts'
 import { Repository } from './repository.ts'
 import { update } from './update.ts'
 
@@ -87,10 +89,19 @@ function commit(root: string, files: Readonly<Record<string, string>>, message: 
   return git(root, 'rev-parse', 'HEAD')
 }
 
-function run(): string[] {
+function take(version: string): string[] {
   const lines: string[] = []
-  update(clone, target, (line) => lines.push(...line.split('\n')), join(folder, 'kit'))
+  update(clone, version, (line) => lines.push(...line.split('\n')), join(folder, 'kit'))
   return lines
+}
+
+const run = () => take(target)
+
+/** Adds a commit to the kit, which the clone has fetched. */
+function publish(files: Readonly<Record<string, string>>): string {
+  const version = commit(join(folder, 'kit'), files, 'Newer')
+  git(clone, 'fetch', '--quiet', join(folder, 'kit'))
+  return version
 }
 
 const read = (path: string) => readFileSync(join(clone, path), 'utf8')
@@ -183,11 +194,98 @@ describe('an update', () => {
     expect(lines).toContainEqual(expect.stringContaining('None of your changes in a .mine file applies'))
   })
 
+  it("keeps the letters of a file that is not UTF-8, in the learner's code and in a merged page", () => {
+    const comment = Buffer.from('// Größe\n', 'latin1')
+    writeFileSync(join(clone, SRC, 'queue.ts'), Buffer.concat([Buffer.from(written(stub('./entry.ts'))), comment]))
+    writeFileSync(join(clone, 'README.md'), Buffer.concat([Buffer.from(OLD['README.md']), comment]))
+    run()
+    expect(read(`${SRC}/queue.ts`)).toContain('#scheduler/given/entry.ts')
+    expect(read('README.md')).toContain('Read me first.')
+    for (const path of [`${SRC}/queue.ts`, 'README.md'])
+      expect(readFileSync(join(clone, path)).includes(comment)).toBe(true)
+  })
+
+  it('migrates a file in UTF-16', () => {
+    writeFileSync(join(clone, SRC, 'queue.ts'), `\ufeff${written(stub('./entry.ts'))}`, 'utf16le')
+    run()
+    expect(read(`${SRC}/queue.ts`)).toBe(written(stub('#scheduler/given/entry.ts')))
+  })
+
+  it.runIf(process.platform === 'linux')('keeps a file name that is not UTF-8', () => {
+    const path = Buffer.concat([Buffer.from(clone), Buffer.from('/Größe.txt', 'latin1')])
+    writeFileSync(path, 'Mine.\n')
+    commit(clone, {}, 'Notes')
+    run()
+    expect([readFileSync(path, 'utf8'), status()]).toEqual(['Mine.\n', []])
+  })
+
+  it('keeps an ignored file that has the name of a new one', () => {
+    write(clone, { '.git/info/exclude': 'entry.ts\n', [`${GIVEN}/entry.ts`]: '// Mine.\n' })
+    run()
+    expect([read(`${GIVEN}/entry.ts`), read(`${GIVEN}/entry.ts.mine`)]).toEqual([ENTRY, '// Mine.\n'])
+  })
+
+  it("keeps the learner's packages, and takes the new lock", () => {
+    const manifest = (version: string, devDependencies: object) =>
+      JSON.stringify({ version, imports: {}, devDependencies }, null, 2)
+    take(publish({ 'package.json': manifest('1', { oxc: '1', vite: '1' }), 'package-lock.json': 'first' }))
+    write(clone, { 'package.json': manifest('1', { oxc: '1', prettier: '3', vite: '5' }), 'package-lock.json': 'mine' })
+    const lines = take(
+      publish({ 'package.json': manifest('2', { oxc: '2', vite: '2' }), 'package-lock.json': 'second' }),
+    )
+    expect(JSON.parse(read('package.json'))).toEqual({
+      version: '2',
+      imports: {},
+      devDependencies: { oxc: '2', prettier: '3', vite: '2' },
+    })
+    expect([read('package-lock.json'), status()]).toEqual(['second', [' M package.json']])
+    expect(lines).toContain(`  package.json has the new version's devDependencies.vite (yours was "5")`)
+  })
+
+  it('leaves the files of a lab that has left the course under their names', () => {
+    write(clone, { [`${SRC}/queue.ts`]: written(stub('./entry.ts')) })
+    rmSync(join(folder, 'kit', 'labs/03-scheduler'), { recursive: true })
+    expect(take(publish({ 'labs/04-controllers/README.md': '' }))).toContainEqual(
+      expect.stringContaining('no longer part of the course'),
+    )
+    expect([read(`${SRC}/queue.ts`), read(`${SRC}/entry.ts`)]).toEqual([written(stub('./entry.ts')), ENTRY])
+  })
+
+  it.each([true, false])('names a changed step once, and only if the learner has work in it: %s', (hasWork) => {
+    const step = {
+      id: '3.1',
+      title: 'Queue',
+      points: 1,
+      files: ['queue.ts'],
+      tests: [],
+      changed: { '2.0.0': 'Count.' },
+    }
+    const yaml = JSON.stringify({ number: 3, title: 'Scheduler', steps: [step] })
+    if (hasWork) write(clone, { [`${SRC}/queue.ts`]: written(stub('./entry.ts')) })
+    const sentence = '  Step 3.1 has changed in version 2.0.0. Count.'
+    expect(take(publish({ 'labs/03-scheduler/lab.yaml': yaml })).includes(sentence)).toBe(hasWork)
+    expect(take(publish({ 'news.md': '' }))).not.toContain(sentence)
+  })
+
+  it('finds the commit from which a repository without history was copied', () => {
+    const monday = publish({ 'kit/clock.ts': 'export const now = 3\n' })
+    const tuesday = publish({ 'kit/clock.ts': NEW['kit/clock.ts'], 'news.md': '' })
+    git(clone, 'checkout', '--quiet', '--orphan', 'own', monday)
+    commit(clone, {}, 'Initial commit')
+    expect(findBase(new Repository(clone), 'HEAD', tuesday)).toBe(monday)
+  })
+
+  it('is refused while a cluster runs', () => {
+    write(clone, { [`.cluster/demo/.running-${process.ppid}`]: commandLine(process.ppid) })
+    expect(run).toThrow('npm run cluster -- down --name demo')
+    expect(read('kit/clock.ts')).toBe(OLD['kit/clock.ts'])
+  })
+
   it('changes nothing the second time', () => {
     write(clone, { [`${SRC}/queue.ts`]: written(stub('./entry.ts')) })
     run()
     const before = [git(clone, 'rev-parse', 'HEAD'), ...status(), read(`${SRC}/queue.ts`)]
-    expect(run()).toEqual(['You have the newest version.'])
+    expect(run()).toEqual(['You already have the version that was fetched.'])
     expect([git(clone, 'rev-parse', 'HEAD'), ...status(), read(`${SRC}/queue.ts`)]).toEqual(before)
   })
 
@@ -210,7 +308,10 @@ describe('an update', () => {
     expect(run).toThrow('interrupted')
     spy.mockRestore()
 
-    expect(run()).toEqual(['Finished the update that had been interrupted.', 'You have the newest version.'])
+    expect(run()).toEqual([
+      'Finished the update that had been interrupted.',
+      'You already have the version that was fetched.',
+    ])
     expect([git(clone, 'rev-parse', 'HEAD'), status()]).toEqual([target, [` M ${SRC}/queue.ts`]])
     expect(read(`${SRC}/queue.ts`)).toBe(written(stub('#scheduler/given/entry.ts')))
   })

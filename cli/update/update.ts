@@ -9,13 +9,14 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/migrate/homes.ts'
-import { DOWNLOADS } from '#course/migrate/releases.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { findBase } from './find-base.ts'
 import { keepCopy } from './keep-copy.ts'
-import { KEPT_AS, type MergedVersions, mergeVersions } from './merge-versions.ts'
+import { changedStepLines, KEPT_AS, type MergedVersions, mergeVersions } from './merge-versions.ts'
 import { carryOut, finishPlan, type Plan } from './plan.ts'
 import { Repository } from './repository.ts'
+import { describeRunningClusters } from './running-clusters.ts'
 
 /** Something that the learner has to settle first. Nothing has changed. */
 export class NotNow extends Error {
@@ -32,14 +33,16 @@ export function update(root: string, target: string, say: (line: string) => void
   refuseDuringMerge(repository)
   const head = repository.run(['rev-parse', 'HEAD']).trim()
   const common = repository.ask('merge-base', head, target)
-  const base = common ?? releaseOf(repository, head) ?? firstCommitOf(repository, head)
+  const base = common ?? findBase(repository, head, target)
   if (base === undefined) throw new NotNow('This clone has no history in common with the new version.')
   if (base === target) {
-    say('You have the newest version.')
+    say('You already have the version that was fetched.')
     return
   }
 
-  const working = repository.saveWorkingFiles()
+  const running = describeRunningClusters(root)
+  if (running) throw new NotNow(running)
+  const working = repository.saveWorkingFiles(target)
   const baseTree = repository.treeOf(base)
   const targetTree = repository.treeOf(target)
   const exports = readExports(version)
@@ -55,25 +58,10 @@ export function update(root: string, target: string, say: (line: string) => void
     to: repository.writeTree(merged.tree),
     copy,
   }
-  if (repository.saveWorkingFiles() !== working) throw new NotNow('Files have changed during the update. Run it again.')
+  if (repository.saveWorkingFiles(target) !== working)
+    throw new NotNow('Files have changed during the update. Run it again.')
   carryOut(repository, plan)
   report(merged, copy, say)
-}
-
-/** A folder without the kit's history began as a download of a release: the one with which it shares most files. */
-function releaseOf(repository: Repository, head: string): string | undefined {
-  const mine = repository.treeOf(head)
-  const shared = (release: string) =>
-    [...repository.treeOf(release)].filter(([path, { id }]) => mine.get(path)?.id === id).length
-  return DOWNLOADS.map((release) => repository.ask('rev-parse', '--verify', '--quiet', `${release}^{commit}`))
-    .filter((release) => release !== undefined)
-    .sort((one, other) => shared(other) - shared(one))[0]
-}
-
-/** A course platform hands out an edition as the first commit of each student's repository. */
-function firstCommitOf(repository: Repository, head: string): string | undefined {
-  const first = repository.ask('rev-list', '--max-parents=0', head)
-  return first && repository.ask('rev-parse', '--verify', '--quiet', `${first}:labs`) ? first : undefined
 }
 
 function refuseDuringMerge({ gitFolder }: Repository): void {
@@ -102,15 +90,14 @@ function commitMerge(repository: Repository, { tree }: MergedVersions, head: str
 }
 
 function report(
-  { migrated, rewritten, notes }: MergedVersions,
+  { migrated, rewritten, changedSteps, notes }: MergedVersions,
   copy: string | undefined,
   say: (line: string) => void,
 ): void {
   if (copy) say(`A copy of your files as they were is in ${copy}/`)
   if (migrated.length > 0)
     say(`Carried your work into the new version: ${counted(migrated.length, 'file')} in labs/*/src.`)
-  if (migrated.length > 0)
-    say('Right code still passes. A mistake that older tests did not notice can now fail its step.')
+  for (const line of changedStepLines({ changedSteps })) say(line)
   if (rewritten.length > 0) say(['The update has changed these lines of yours:', ...rewritten].join('\n  '))
   if (notes.length > 0) say(['Please check these files:', ...notes.map((note) => `  ${note}`)].join('\n'))
   if (notes.some((note) => note.includes(KEPT_AS))) {

@@ -1,6 +1,8 @@
 /** Bundles a command into JavaScript, which Node loads several times as fast as its TypeScript. */
+
 import { readdirSync, rmSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { isScreen } from '#kit/system/screen.mjs'
 import { bundle, REQUIRE } from './bundle.mjs'
 import { ensureCurrent, replaceFile } from './cache.mjs'
 import { ownPlaces } from './plugins/own-places.mjs'
@@ -41,7 +43,7 @@ export async function compileCommand(root, source) {
 /** @param {string} root @param {string} source @param {string} folder */
 async function compile(root, source, folder) {
   // A running command may have left its progress in this line.
-  if (process.stderr.isTTY) process.stderr.write('\r\u001b[KCompiling this command …')
+  if (isScreen(process.stderr)) process.stderr.write('\r\u001b[KCompiling this command …')
   const { files, sources } = await bundle({
     runsIn: 'node',
     absWorkingDir: root,
@@ -56,7 +58,7 @@ async function compile(root, source, folder) {
     external: ['./in-process.ts'],
     minifyWhitespace: true,
     plugins: [ownPlaces, otherPackagesStay, smallDockerClient],
-  }).finally(() => process.stderr.isTTY && process.stderr.write('\r\u001b[K'))
+  }).finally(() => isScreen(process.stderr) && process.stderr.write('\r\u001b[K'))
   // The entry is the first. It must not be there before its parts.
   for (const { path, contents } of files.toReversed()) replaceFile(path, contents)
   const writtenMs = statSync(folder).mtimeMs

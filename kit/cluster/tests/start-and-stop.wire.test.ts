@@ -237,7 +237,7 @@ describe.runIf(process.platform === 'linux')('a start', () => {
 
   it('leaves the cluster up, but does not call it Ready, if the scheduler keeps exiting', async () => {
     const start = folder.run(['up', '--detach', ...SMALL], refusing('kube-scheduler'))
-    expect(await start.exitCode, start.output()).toBe(0)
+    expect(await start.exitCode, start.output()).toBe(1)
     expect(start.output()).toMatch(/kube-scheduler keeps exiting.*\n +Node refuses an option\./)
     expect(start.output()).not.toContain('Ready')
   })

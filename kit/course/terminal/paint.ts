@@ -1,5 +1,7 @@
 /** Colours with a meaning. Only on a terminal, never with NO_COLOR (https://no-color.org), always with FORCE_COLOR. */
+
 import { Chalk } from 'chalk'
+import { isScreen } from '#kit/system/screen.mjs'
 
 export interface Paint {
   /** Passed. */
@@ -32,5 +34,5 @@ export function createPaint(colours: boolean): Paint {
 export function wantsColours(stream: { isTTY?: boolean }, env: NodeJS.ProcessEnv = process.env): boolean {
   if (env.NO_COLOR) return false
   if (env.FORCE_COLOR !== undefined) return env.FORCE_COLOR !== '0' && env.FORCE_COLOR !== 'false'
-  return stream.isTTY === true && env.TERM !== 'dumb'
+  return isScreen(stream, env)
 }

@@ -1,4 +1,6 @@
 /** The one line that moves while something takes long; nothing at all where output is not a terminal. */
+import { isScreen } from '#kit/system/screen.mjs'
+
 export interface ProgressLine {
   show(text: string): void
   /** Before anything else is written, and at the end. */
@@ -18,7 +20,7 @@ export function createProgressLine(stream: NodeJS.WriteStream): ProgressLine {
   }
   return {
     show(next) {
-      if (!stream.isTTY) return
+      if (!isScreen(stream)) return
       text = next
       draw()
       turning ??= setInterval(draw, TURN_EVERY_MS).unref()

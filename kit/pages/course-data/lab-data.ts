@@ -1,5 +1,6 @@
 /** The data of a lab that its page contains. */
 import type { Lab } from '#course/catalog.ts'
+import type { StepChange } from '#course/changed-steps.ts'
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import type { Binding } from '#course/stubs/import-text.ts'
@@ -19,6 +20,15 @@ export interface LabData {
   readonly importable: readonly string[]
   /** Those that only a whole component can import: its page has the simulated cluster. */
   readonly importableInWhole: readonly string[]
+  /** These are the changed steps of all labs. */
+  readonly changedSteps: readonly ChangedStep[]
+}
+
+export interface ChangedStep {
+  readonly id: string
+  readonly changes: readonly StepChange[]
+  /** The step's files, from the root. */
+  readonly paths: readonly string[]
 }
 
 export interface SolutionText {
@@ -66,4 +76,4 @@ export interface SavedFile {
 }
 
 /** The data of a lab before the modules of its tests are collected. */
-export type LabContent = Omit<LabData, 'importable' | 'importableInWhole'>
+export type LabContent = Omit<LabData, 'importable' | 'importableInWhole' | 'changedSteps'>

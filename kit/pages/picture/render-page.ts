@@ -27,6 +27,12 @@ const STYLES = [
   './page/list.css',
 ]
 
+const END_OF_TITLE = ' · Brain &amp; Muscle</title>'
+
+export function isPageOfKit(html: string): boolean {
+  return html.includes(END_OF_TITLE)
+}
+
 export function renderPage({ title, script, data = null, hasFonts, ...parts }: Page): string {
   const code = bundlePage(script)
   const hash = createHash('sha256').update(code).digest('base64')
@@ -37,7 +43,7 @@ export function renderPage({ title, script, data = null, hasFonts, ...parts }: P
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${escapeHtml(title)} · Brain &amp; Muscle</title>
+<title>${escapeHtml(title)}${END_OF_TITLE}
 <style>${hasFonts ? withFontsInside(styles, repositoryRoot) : styles}</style>
 <body class="screen menu">
 <header><h1 class="page-title">${escapeHtml(title)}</h1></header>

@@ -2,7 +2,7 @@
 
 /** In `localStorage`. */
 export const KEYS_OF_BROWSER =
-  /^kit\.(name$|(book|copy|file|incident|lesson|panes|passed|puzzle|result|step|version)\.)/
+  /^kit\.(name$|known-changes$|(book|copy|file|incident|lesson|panes|passed|puzzle|result|step|version)\.)/
 /** In `sessionStorage`. */
 export const KEYS_OF_TAB = /^kit\.(cluster|hints|history|manifest)\./
 /** In both. Its value changes each time that somebody starts afresh. */

@@ -63,6 +63,11 @@ export async function editorFiles(
   ])
   const stubs: Record<string, string> = {}
   const steps: Record<string, StepsOfFunctions[string]> = {}
+  const changedSteps = labs.flatMap(({ lab }) =>
+    lab.steps.flatMap(({ id, files, changes }) =>
+      changes ? { id, changes, paths: files.map((file) => `labs/${lab.name}/src/${file}`) } : [],
+    ),
+  )
   for (const data of labs) {
     const { lab } = data
     for (const { symbol, step, file } of data.tasks) steps[symbol] ??= { step, file }
@@ -72,7 +77,7 @@ export async function editorFiles(
     const wholeTests = without(tests, await testModules(root, collector, data, wholeSteps))
     const importable = importableOf(lab, tests)
     const importableInWhole = importableOf(lab, new Map([...wholeTests, ...without(tests, kitOf(cluster))]))
-    const labData: LabData = { ...data, importable, importableInWhole }
+    const labData: LabData = { ...data, importable, importableInWhole, changedSteps }
     files.set(`lab-${lab.number}.js`, `kitLab = ${JSON.stringify(labData)}`)
     const whole = `lab-${lab.number}-whole-tests`
     files.set(`${whole}.js`, packChunk(whole, without(runner, without(cluster, wholeTests))))

@@ -7,6 +7,6 @@ const updater = spawnSync('git', ['show', `${commit}:cli/update/take-version.mjs
 if (updater.status === 0) {
   await import(`data:text/javascript;base64,${updater.stdout.toString('base64')}`)
 } else {
-  console.error(`There is no updater in ${commit}. Go to your clone of the kit, and run "git fetch origin main" first.`)
+  console.error(`There is no updater in ${commit}. Go to your clone of the kit, and run "git fetch origin HEAD" first.`)
   process.exitCode = 1
 }

@@ -1,5 +1,5 @@
 /** The learner's file and record in a folder of the kit, as the flow of a lesson needs them. */
-import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
@@ -26,7 +26,7 @@ export function folderWorkplace(
     text,
     replace(next) {
       const copies = [stub, next].includes(text()) ? undefined : backupFolder(root, chapter.lab, new Date())
-      if (copies) cpSync(path, join(root, copies, basename(file)))
+      if (copies) writeFiles(join(root, copies), [[basename(file), readFileSync(path)]])
       writeFiles(root, [[file, fromEditable(next)]])
       onReplaced(copies)
     },

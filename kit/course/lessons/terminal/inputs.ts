@@ -1,6 +1,8 @@
 /** What a lesson in the terminal waits for: a line that the learner types, or a save of their file. */
+
 import { statSync } from 'node:fs'
 import { createInterface } from 'node:readline'
+import { isScreen } from '#kit/system/screen.mjs'
 import type { Completion } from '#simulation/terminal/complete.ts'
 
 /** `line` is in small letters, and `typed` is not. `end` means that there will be no more lines. */
@@ -28,7 +30,7 @@ export function createInputs(): Inputs {
   let watched: { readonly path: string; savedMs: number | undefined } | undefined
 
   let complete: ((line: string) => Promise<Completion>) | undefined
-  const isTerminal = process.stdin.isTTY && process.stdout.isTTY
+  const isTerminal = process.stdin.isTTY && isScreen(process.stdout)
 
   const lines = createInterface({
     input: process.stdin,

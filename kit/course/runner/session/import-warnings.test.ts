@@ -40,6 +40,7 @@ it('warns of a change to given code without Git, but not of other line ends', ()
   recordGiven(root, lab.name)
   expect(warningsAfter('export const a = 1\r\n')).toEqual([])
   expect(warningsAfter('export const a = 2\n')).toEqual([expect.stringContaining(`You have changed ${OURS}.`)])
+  expect(importWarnings(root, lab)[0]).toContain('cp -r NEW/labs/03-scheduler/given labs/03-scheduler')
 })
 
 it.each([

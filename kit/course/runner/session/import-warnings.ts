@@ -2,6 +2,7 @@
  * Some imports, and changes to given code, work at home but not in the checker. A learner must hear of them before
  * handing in.
  */
+import { spawnSync } from 'node:child_process'
 import { join, posix } from 'node:path'
 import { parseSync, Visitor } from 'oxc-parser'
 import { counted } from '#kit/counted.ts'
@@ -40,7 +41,18 @@ export function importWarnings(root: string, lab: Lab): string[] {
   const [changed, ...others] = changedGivenFiles(root, lab.name)
   if (!changed) return warnings
   const which = others.length > 0 ? `${changed} and ${counted(others.length, 'other file')}` : changed
-  return [...warnings, `You have changed ${which}. Changes to given code are not graded, so undo them. ${advice}`]
+  return [
+    ...warnings,
+    `You have changed ${which}. Changes to given code are not graded, so undo them. ${advice} ${howToRestore(root, lab)}`,
+  ]
+}
+
+/** The learner may have committed the changes, so the source is the last commit that has recorded the given files. */
+function howToRestore(root: string, { name }: Lab): string {
+  const args = ['log', '-1', '--format=%h', '--', `labs/${name}/.stubs.json`]
+  const commit = spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout?.trim()
+  if (commit) return `To undo them all: git restore --source ${commit} labs/${name}/given`
+  return `To undo them all, unpack the kit again into a folder NEW, and type: cp -r NEW/labs/${name}/given labs/${name}`
 }
 
 /** If an editor has completed an import from the lab's solution: the path of the learner's own file of that name. */

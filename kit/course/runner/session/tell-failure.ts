@@ -5,8 +5,10 @@
  * If the report is higher than the terminal, its verdict scrolls away. Then a brief report stays below it, and is drawn
  * again with each addition.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { isScreen } from '#kit/system/screen.mjs'
 import { indent, printable } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { ProgressLine } from '../../terminal/progress-line.ts'
@@ -96,7 +98,7 @@ function withImportsToWrite(root: string, outcome: StepOutcome): StepOutcome {
 /** Returns the function that prints more lines of the report. */
 function createScreen(line: ProgressLine, brief: (room: Room) => string[]): (lines: readonly string[]) => void {
   const { stdout } = process
-  const hasRows = stdout.isTTY && stdout.rows > 0 && process.env.TERM !== 'dumb'
+  const hasRows = isScreen(stdout) && stdout.rows > 0
   let reportHeight = 0
   let briefHeight = 0
   return (lines) => {

@@ -3,8 +3,10 @@
  *
  * One Vitest stays loaded, so a run after an edit takes a fraction of the first.
  */
+
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { isScreen } from '#kit/system/screen.mjs'
 import { listOwnFiles } from '#loading/own-files.ts'
 import { courseSteps, type Lab, type Step } from '../../catalog.ts'
 import { inLearningOrder } from '../../core.ts'
@@ -68,7 +70,7 @@ export async function watchLab(
       const times = fileTimes(root, lab)
       runner.filesChanged(changedFiles(loaded, times))
       loaded = times
-      if (process.stdout.isTTY) process.stdout.write('\u001b[2J\u001b[3J\u001b[H')
+      if (isScreen(process.stdout)) process.stdout.write('\u001b[2J\u001b[3J\u001b[H')
       afterVerdict = new AbortController()
       const options = { root, lab, steps, words, print: true, watching: true, wantsDemo, signal: afterVerdict.signal }
       wantsDemo = false

@@ -13,6 +13,7 @@ import type { SiteData, Texts } from '../../course-data/lab-data.ts'
 import { parseSourceAddress, type SourcePlace } from '../../course-data/source-address.ts'
 import { button, html } from '../../elements.ts'
 import { arrangePanes, createTabs } from '../../panes/page/panes.ts'
+import { takeNewChanges } from '../../saved-work/page/changed-steps.ts'
 import { readResult } from '../../saved-work/page/saved-results.ts'
 import {
   helperTexts,
@@ -104,7 +105,10 @@ const enlargeResults = shareHeight(editorPane, resultsPane, codeFrame)
 
 keepWidth(guidePane)
 // The update downloads the stubs of all labs. The editor waits for that only if a file of this lab needs it.
-const updated = updateWork().then((notes) => message.append(...notes.map((note) => html('p', {}, note))))
+const changes = takeNewChanges(data.changedSteps)
+const updated = updateWork().then((notes) =>
+  message.append(...[...notes, ...changes].map((note) => html('p', {}, note))),
+)
 const isUpToDate = Object.entries(data.stubs).every(([path, stub]) => (readFile(path)?.stub ?? stub) === stub)
 void (isUpToDate ? start() : updated.then(start))
 
