@@ -11,6 +11,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { DEFAULT_PROFILE } from '#scheduler/given/configuration/profile.ts'
 import { loadSchedulerConfiguration } from '#scheduler/given/configuration/scheduler-configuration.ts'
 import { readWorkloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
+import { withNamespacesOfCluster } from '#scheduler/given/namespace-selectors.ts'
 import { withPlugins } from '#scheduler/given/registry.ts'
 import { schedulerNameOf } from '#scheduler/given/relevance.ts'
 import { describeDecision } from '#simulation/terminal/explain-decision.ts'
@@ -35,5 +36,6 @@ export async function explainPod(
     return `Pod ${objectKey(pod)} is not for this scheduler: no profile has the name ${schedulerNameOf(pod)}.`
   const hasDefaults = profile.args.PodTopologySpread.defaultingType === 'System'
   const scored = hasDefaults ? withDefaultSpread(pod, nodes.items, await readWorkloads(client, namespace)) : pod
-  return withPlugins(profile, () => describeDecision(scored, nodes.items, pods.items, STYLE))
+  const [resolved, ...others] = await withNamespacesOfCluster(client, [scored, ...pods.items])
+  return withPlugins(profile, () => describeDecision(resolved!, nodes.items, others, STYLE))
 }

@@ -15,7 +15,7 @@ import { renameSync } from '#kit/system/files.mjs'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 import { changedStepLines, mergeVersions } from '../update/merge-versions.ts'
-import type { Entry, Tree } from '../update/repository.ts'
+import type { Tree } from '../update/repository.ts'
 import { pagesOfDeletedText } from './moved-steps.ts'
 import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
 
@@ -74,15 +74,12 @@ export function writeEdition(
   const newer = kept.filter(([path, { id }]) => ![id, base.get(path)?.id].includes(target.get(path)!.id))
   // The teacher's file wins if the kit's seems not to have changed.
   for (const [path] of kept) base.set(path, target.get(path)!)
-  const ofFormerLabs = new Map<string, Entry>()
-  for (const lab of existsSync(join(folder, 'labs')) && isOld ? labNames(folder) : []) {
+  // A student's work in a lab that has left stays in place, but a teacher's folder is handed out.
+  for (const lab of existsSync(join(folder, 'labs')) && isOld && isTeachers ? labNames(folder) : []) {
     const own = [...mine.keys()].filter((path) => path.startsWith(`labs/${lab}/src/`))
     if ([...target.keys()].some((path) => path.startsWith(`labs/${lab}/src/`))) continue
     if (own.some((path) => mine.get(path)!.id !== base.get(path)?.id)) {
-      // A teacher's folder is handed out, but a student may still have to hand this work in.
-      const place = isTeachers ? 'are in the previous edition' : `stay in labs/${lab}/src`
-      notes.push(`labs/${lab} is no longer part of this edition. Its written parts ${place}.`)
-      for (const path of isTeachers ? [] : own) ofFormerLabs.set(path, mine.get(path)!)
+      notes.push(`labs/${lab} is no longer part of this edition. Its written parts are in the previous edition.`)
     }
     for (const path of own) for (const tree of [mine, base]) tree.delete(path)
   }
@@ -98,7 +95,7 @@ export function writeEdition(
   const outdated = Object.keys(hashes ?? {}).filter((path) => !merged.tree.has(path) && !path.split('/').includes('..'))
   const previous = isOld ? setAside(folder, [...target.keys(), ...outdated], backups) : undefined
   for (const path of outdated) rmSync(join(folder, path), { force: true })
-  const files = [...merged.tree, ...ofFormerLabs]
+  const files = [...merged.tree]
     .filter(([path]) => !isBelow(path, removed) && !(isTeachers && MINE.test(path)))
     .map(([path, { id }]) => [path, texts.get(id)!] as const)
   const newHashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))

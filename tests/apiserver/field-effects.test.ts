@@ -209,7 +209,7 @@ it.each<[string, string, object]>([
     spec,
   })
   expect(code).toBe(201)
-  expect(warnings).toContain(`this cluster does not implement ${field}, so it has no effect: see docs/compatibility.md`)
+  expect(warnings).toContain(`this cluster does not implement ${field}: see docs/compatibility.md`)
 })
 
 it('values that ask for what the cluster does anyway get no warning', () => {
@@ -219,7 +219,8 @@ it('values that ask for what the cluster does anyway get no warning', () => {
 })
 
 it.each([
-  ['Directory', ['spec.hostPath.type']],
+  ['File', ['spec.hostPath.type']],
+  ['Directory', []],
   ['DirectoryOrCreate', []],
   ['', []],
 ])('the hostPath type "%s" of a PersistentVolume gets the warnings %j', (type, fields) => {

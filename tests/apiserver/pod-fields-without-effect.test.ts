@@ -62,7 +62,7 @@ describe('The fields of a pod', () => {
     const deployment = { metadata: { name: 'web' }, spec: { selector: { matchLabels: labels }, template } }
     const { warnings } = await handler.send('POST', 'apps/v1/namespaces/default/deployments', deployment)
     const warning = (field: string) =>
-      `this cluster does not implement spec.template.spec.${field}, so it has no effect: see docs/compatibility.md`
+      `this cluster does not implement spec.template.spec.${field}: see docs/compatibility.md`
     expect(warnings).toEqual([warning('hostIPC'), warning('containers{main}.securityContext.seLinuxOptions')])
   })
 })

@@ -87,6 +87,19 @@ it('a StatefulSet finds its data again after a restart of the cluster', async ()
   expect([places(), nodes()]).toEqual(before)
 })
 
+it.each([
+  ['dataSource', { dataSource: { kind: 'PersistentVolumeClaim', name: 'original' } }],
+  ['volumeMode Block', { volumeMode: 'Block' }],
+])('a claim with %s waits with an Event, and gets no empty folder', async (field, fields) => {
+  await create('persistentVolumeClaims', { metadata: { name: 'c' }, spec: { ...spec, ...fields } })
+  await create('pods', podWith('p', 'c'))
+  await pass(5)
+  expect(list('persistentVolumes')).toEqual([])
+  expect(list<CoreEvent>('events').map(({ message }) => message)).toContainEqual(
+    expect.stringContaining(`${field} is not supported`),
+  )
+})
+
 it('a claim stays while a pod uses it, and then its volume goes with the data', async () => {
   await create('persistentVolumeClaims', { metadata: { name: 'c' }, spec })
   await pass(2)

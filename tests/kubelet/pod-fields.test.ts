@@ -8,6 +8,8 @@ import type { Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
 import { lowestOomScoreAdj, oomScoreAdj, verifyRunAsNonRoot } from '#kubelet/given/containers/container-security.ts'
 import { containerEnvironment, type EnvironmentSources, expand } from '#kubelet/given/containers/environment.ts'
 import { resourceField } from '#kubelet/given/containers/resource-field.ts'
+import { verifySupported } from '#kubelet/given/containers/unsupported-fields.ts'
+import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { oversizedDir } from '#kubelet/given/volumes/empty-dir.ts'
 import { hostsFile, resolvConf, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import { checkedHostPath, containerMounts } from '#kubelet/given/volumes/volumes.ts'
@@ -17,6 +19,20 @@ import { onlyForOurSolution } from '#testing/our-solution.ts'
 const podWith = (spec: Partial<PodSpec>): Stored<Pod> => ({
   metadata: { name: 'web', namespace: 'default', uid: 'u', resourceVersion: '1', creationTimestamp: '' },
   spec: { containers: [], ...spec },
+})
+
+it('a container waits if the kubelet cannot give it the isolation that it asks for', async () => {
+  const verify = (spec: Partial<PodSpec>, handler = 'runc') =>
+    verifySupported({ get: async () => ({ handler }) } as never, podWith(spec), { name: 'main' })
+  await expect(verify({ hostUsers: false })).rejects.toThrow('does not implement hostUsers: false')
+  await expect(verify({ runtimeClassName: 'gvisor' }, 'runsc')).rejects.toThrow('RuntimeHandler "runsc" not supported')
+  await expect(verify({ runtimeClassName: 'usual', hostUsers: true })).resolves.toBeUndefined()
+})
+
+it('a simulated image satisfies runAsNonRoot', async () => {
+  const image = await createFakeRuntime().imageStatus('unknown:1')
+  const pod = podWith({ securityContext: { runAsNonRoot: true } })
+  expect(() => verifyRunAsNonRoot(pod, { name: 'main' }, image?.user)).not.toThrow()
 })
 
 describe('a resource field', () => {

@@ -1,7 +1,9 @@
 /** Whether a pod may run beside the pods near a node: required affinity, anti-affinity and topology spread. */
+
 import type { TopologySpreadConstraint } from 'kubernetes-types/core/v1.js'
 import type { Node, Pod, PodAffinityTerm, Stored } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { selectsNamespacesByLabels } from '#scheduler/given/namespace-selectors.ts'
 import { otherBoundPods, type Placement, selectsNode, untolerated } from './fit.ts'
 
 /**
@@ -42,7 +44,7 @@ function antiAffinityBetween(pod: Pod, other: Pod): PodAffinityTerm[] {
 function brokenAffinity(placement: Placement, unbound: readonly Stored<Pod>[]): string | undefined {
   const { pod, node, nodes } = placement
   const terms = pod.spec?.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
-  if (terms.length === 0) return undefined
+  if (terms.length === 0 || selectsNamespacesByLabels(pod)) return undefined
   const unlabelled = terms.find(({ topologyKey }) => domainOf(node, topologyKey) === undefined)
   if (unlabelled) return `it has no label ${unlabelled.topologyKey}`
   const isWanted = (other: Pod) => terms.every((term) => selects(term, pod, other))
@@ -97,7 +99,7 @@ function counts({ labelSelector, matchLabelKeys = [] }: TopologySpreadConstraint
   return hasOwnValues && matchesLabelSelector(labelSelector, labels)
 }
 
-/** As in this kit's scheduler, a `namespaceSelector` selects all namespaces if it is empty, and otherwise none. */
+/** The rules do not know the labels of namespaces, so a `namespaceSelector` counts here only if it is empty. */
 export function selects(term: PodAffinityTerm, owner: Pod, { metadata }: Pod): boolean {
   const { labelSelector, namespaces = [], namespaceSelector } = term
   const isInScope =

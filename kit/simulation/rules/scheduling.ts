@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { selectsNamespacesByLabels } from '#scheduler/given/namespace-selectors.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
 import { lackOfRoom, mismatch, type Placement } from './fit.ts'
@@ -134,6 +135,8 @@ export const podsAreScheduled: EndRule = {
     const nodes = cluster.list<Node>(resources.nodes)
     const pods = cluster.list<Pod>(resources.pods)
     // A nominated pod waits for its victims to go, and others must leave the room to it.
+    // The rules do not know the labels of namespaces, so they cannot tell which pods such a term keeps away.
+    if (pods.some(selectsNamespacesByLabels)) return
     const isPreempting = pods.some(({ spec, status }) => !spec?.nodeName && status?.nominatedNodeName)
     if (isPreempting && pods.some(({ metadata }) => metadata.deletionTimestamp)) return
     const isOn = ({ spec }: Pod, node: Stored<Node>) => spec?.nodeName === node.metadata.name

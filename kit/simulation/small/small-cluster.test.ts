@@ -115,6 +115,12 @@ it('obeys kubectl, and says what it cannot do', async () => {
   expect(await type('kubectl expose replicaset web --name open --port 80 --type NodePort')).toContain(
     'spec.type NodePort has no effect',
   )
+  const patch = (spec: object) =>
+    type(`kubectl patch replicaset web -p '${JSON.stringify({ spec: { template: { spec } } })}'`)
+  expect(await patch({ runtimeClassName: 'gvisor' })).toContain(
+    'the small cluster has no spec.template.spec.runtimeClassName',
+  )
+  expect(await patch({ hostname: 'shop' })).toContain('spec.template.spec.hostname has no effect')
   expect(await type(`npm run cluster -- explain ${pod}`)).toContain('small scheduler')
   await type(`kubectl delete -f ${EXAMPLE}`)
   expect(await type('kubectl get pods')).toContain('No resources found')

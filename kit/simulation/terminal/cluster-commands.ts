@@ -2,6 +2,7 @@
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { readWorkloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
+import { withNamespacesOfCluster } from '#scheduler/given/namespace-selectors.ts'
 import type { Args } from './args.ts'
 import { table } from './columns.ts'
 import { describeDecision } from './explain-decision.ts'
@@ -58,7 +59,8 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
         fail(`Pod ${name} is not for this scheduler: no profile has the name ${scheduler}.`)
       const workloads = await readWorkloads(client, pod.metadata.namespace ?? 'default')
       const scored = spreadsByDefault ? withDefaultSpread(pod, nodes.items, workloads) : pod
-      out(`${describeDecision(scored, nodes.items, pods.items)}\n`)
+      const [resolved, ...others] = await withNamespacesOfCluster(client, [scored, ...pods.items])
+      out(`${describeDecision(resolved!, nodes.items, others)}\n`)
     },
   },
   nproc: {

@@ -8,12 +8,12 @@ import { resources } from '#kit/api/resources.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
-import type { ListWatch } from '#kit/contracts/list-watch.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import type { NodeCache } from '#scheduler/cache.ts'
 import type { SchedulingQueue } from '#scheduler/queue.ts'
 import type { Profile } from './configuration/profile.ts'
 import type { EventRecorder } from './event-recorder.ts'
+import { watchNamespaceSelectors } from './namespace-selectors.ts'
 import type { Nominations } from './preemption/nominations.ts'
 import type { QueueMoves } from './queue-moves.ts'
 import type { Rejections } from './rejections.ts'
@@ -41,20 +41,42 @@ export interface EventHandlerOptions {
   wake(): void
 }
 
-export function watchNodesAndPods(options: EventHandlerOptions): { nodes: ListWatch<Node>; pods: ListWatch<Pod> } {
+export function watchNodesAndPods(options: EventHandlerOptions) {
   const { client, clock, log } = options
   const api = { client, clock, log }
   const podHandlers = new PodHandlers(options)
-  const update = (pod: Stored<Pod>, previous?: Stored<Pod>) => podHandlers.update(pod, previous)
-  return {
-    nodes: startListWatch<Node>({ ...api, resource: resources.nodes, handlers: nodeHandlers(options) }),
-    pods: startListWatch<Pod>({
-      ...api,
-      resource: resources.pods,
-      fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
-      handlers: { added: update, updated: update, deleted: (pod) => podHandlers.delete(pod) },
-    }),
+  /** The pods with a `namespaceSelector` that has requirements, as the handlers have last seen them. */
+  const resolved = new Map<string, Stored<Pod>>()
+  const selectors = watchNamespaceSelectors(api, () => {
+    for (const key of resolved.keys()) {
+      const pod = pods.get(key)
+      if (pod) update(pod, pod)
+    }
+  })
+
+  function update(sent: Stored<Pod>, previous?: Stored<Pod>): void {
+    selectors.whenKnown(sent, () => {
+      const pod = selectors.resolve(sent)
+      podHandlers.update(pod, resolved.get(objectKey(pod)) ?? previous)
+      if (pod !== sent) resolved.set(objectKey(pod), pod)
+    })
   }
+
+  function deleted(pod: Stored<Pod>): void {
+    selectors.whenKnown(pod, () => {
+      podHandlers.delete(resolved.get(objectKey(pod)) ?? pod)
+      resolved.delete(objectKey(pod))
+    })
+  }
+
+  const nodes = startListWatch<Node>({ ...api, resource: resources.nodes, handlers: nodeHandlers(options) })
+  const pods = startListWatch<Pod>({
+    ...api,
+    resource: resources.pods,
+    fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
+    handlers: { added: update, updated: update, deleted },
+  })
+  return { nodes, pods, selectors }
 }
 
 function nodeHandlers({ cache, moves }: EventHandlerOptions) {

@@ -20,6 +20,7 @@ import type { Profile } from './configuration/profile.ts'
 import { type Workloads, withDefaultSpread } from './default-spread.ts'
 import type { EventHandlerOptions } from './event-handlers.ts'
 import { claimProblem } from './filters/volume-binding.ts'
+import type { NamespaceSelectors } from './namespace-selectors.ts'
 import type { PartialSearch } from './partial-search.ts'
 import type { Preemptor } from './preemption/preemptor.ts'
 import { withPlugins } from './registry.ts'
@@ -28,6 +29,7 @@ import type { Volumes } from './volumes.ts'
 
 export interface PodSchedulerOptions extends EventHandlerOptions {
   readonly pods: Pick<ListWatch<Pod>, 'get'>
+  readonly selectors: NamespaceSelectors
   readonly volumes: Volumes
   readonly workloads: Workloads
   readonly preemptor: Preemptor
@@ -121,12 +123,16 @@ export class PodScheduler {
   /** Puts the pod back into the queue, unless it was deleted or bound in the meantime, and reports the reason. */
   #handleSchedulingFailure(queued: QueuedPod, reason: 'Unschedulable' | 'SchedulerError', cause: unknown): void {
     if (this.#stopping.signal.aborted) return
-    const { client, clock, log, queue, pods, events, nominations, wake } = this.#options
+    const { client, clock, log, queue, pods, selectors, events, nominations, wake } = this.#options
     const message = cause instanceof Error ? cause.message : String(cause)
     if (reason === 'SchedulerError') log.error(`pod ${objectKey(queued.pod)}`, cause)
     const pod = pods.get(objectKey(queued.pod))
     if (!pod || pod.metadata.uid !== queued.pod.metadata?.uid || pod.spec?.nodeName) return
-    queue.retryLater({ ...queued, pod }, clock.now(), reason === 'Unschedulable' ? 'unschedulable' : 'error')
+    queue.retryLater(
+      { ...queued, pod: selectors.resolve(pod) },
+      clock.now(),
+      reason === 'Unschedulable' ? 'unschedulable' : 'error',
+    )
     events.record(pod, failedAnnouncement(message))
     const change = { condition: notScheduled(reason, message), nominatedNodeName: nominations.nodeOf(pod) ?? '' }
     patchStatus(client, clock, pod, change).catch((error) => log.warn(`status of ${objectKey(pod)}: ${error}`, error))

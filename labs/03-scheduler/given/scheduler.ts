@@ -63,7 +63,7 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   const loop = new SchedulingLoop(queue, clock, log)
   const moves = new QueueMoves({ queue, rejections, clock, wake: () => loop.wake() })
   const watched = { ...api, queue, cache, nominations, rejections, events, moves, profiles, ignoresStartTimes }
-  const { nodes, pods } = watchNodesAndPods({ ...watched, wake: () => loop.wake() })
+  const { nodes, pods, selectors } = watchNodesAndPods({ ...watched, wake: () => loop.wake() })
   const budgets = startListWatch<PodDisruptionBudget>({ ...api, resource: resources.podDisruptionBudgets })
   const volumes = watchVolumes({ ...api, changed: () => moves.movePodsWithClaims() })
   const spreadsByDefault = profiles.some(({ args }) => args.PodTopologySpread.defaultingType === 'System')
@@ -76,6 +76,7 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   const scheduler = new PodScheduler({
     ...watched,
     pods,
+    selectors,
     volumes,
     workloads: workloads.list,
     preemptor,
@@ -87,13 +88,14 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   // Without all lists, the scheduler would give away resources that are in use, or evict pods that a budget protects.
   void Promise.all([nodes.synced, pods.synced, budgets.synced, workloads.synced]).then(() => {
     log.info(`knows ${nodes.list().length} nodes and ${pods.list().length} pods`)
-    loop.start((queued, span) => scheduler.scheduleOne(queued, span))
+    // The listed pods may still wait for the namespaces.
+    selectors.whenKnown({}, () => loop.start((queued, span) => scheduler.scheduleOne(queued, span)))
   })
   return {
     async stop() {
       scheduler.stop()
       loop.stop()
-      for (const watch of [nodes, pods, budgets, volumes, workloads]) watch.stop()
+      for (const watch of [nodes, pods, selectors, budgets, volumes, workloads]) watch.stop()
     },
   }
 }

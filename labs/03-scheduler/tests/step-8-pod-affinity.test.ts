@@ -97,7 +97,7 @@ describe('a term', () => {
       )
       noteRule('An empty list of namespaces does not select other namespaces.')
       expectFor('namespaces [], pod in other', () => selects({ namespaces: [] }, there)).toBe(false)
-      noteRule('Here, a namespaceSelector with requirements selects no namespace.')
+      noteRule('A namespaceSelector with requirements selects only what the scheduler has added to namespaces.')
       const namespaceSelector = { matchLabels: { team: 'a' } }
       expectFor('namespaceSelector team=a, pod in other', () => selects({ namespaceSelector }, there)).toBe(false)
       expectFor('namespaceSelector team=a, pod in default', () => selects({ namespaceSelector }, here)).toBe(false)

@@ -25,7 +25,7 @@ import type { Api, DeleteOptions, Item, Ref } from './api.ts'
 import { SMALL_KINDS } from './kinds.ts'
 import { openWatch } from './open-watch.ts'
 import { decode, readNewObject, readObject, type Target } from './read-object.ts'
-import { warningsAbout } from './without-effect.ts'
+import { refusedField, warningsAbout } from './without-effect.ts'
 
 const ANYBODY = { name: 'anybody', groups: [] }
 const CODES = { BadRequest: 400, NotFound: 404, UnsupportedMediaType: 415 }
@@ -87,19 +87,24 @@ export function createSmallHandler(
     const part = { ...ref, isStatus: verb.endsWith(' status') }
     const scale = async (change: (old: Scale) => unknown) =>
       scaleOf(await api.patch(ref, (old) => withScale(old, readScale(change(scaleOf(old)), target))))
+    const supported = (object: ApiObject, old?: ApiObject) => {
+      const field = part.isStatus ? undefined : refusedField(object, old)
+      if (field) throw notSupported(field)
+      return object
+    }
     switch (verb) {
       case 'create':
         if (name) throw methodNotAllowed()
-        return api.create(collection, readNewObject(target, body))
+        return api.create(collection, supported(readNewObject(target, body)))
       case 'get':
       case 'get status':
         return api.get(ref)
       case 'update':
       case 'update status':
-        return api.update(part, readObject(target, body))
+        return api.update(part, supported(readObject(target, body)))
       case 'patch':
       case 'patch status':
-        return api.patch(part, (old) => readObject(target, applyPatch(old, contentType, body)))
+        return api.patch(part, (old) => supported(readObject(target, applyPatch(old, contentType, body)), old))
       case 'delete':
         return api.delete(ref, readDeleteOptions(body))
       case 'create binding':

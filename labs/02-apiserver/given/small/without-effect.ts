@@ -1,10 +1,12 @@
-/** Fields that the small API server stores, and that no small component acts on. Who writes one gets a warning. */
+/**
+ * Fields that no small component acts on. The small API server refuses those without which a pod would lack its data,
+ * its settings or its isolation, or would run in a forbidden place. It stores the others with a warning.
+ */
 import type { ApiObject, Container, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
 
 const OF_POD = [
   'volumes',
   'initContainers',
-  'affinity',
   'topologySpreadConstraints',
   'priorityClassName',
   'schedulingGates',
@@ -14,8 +16,19 @@ const OF_POD = [
   'activeDeadlineSeconds',
   'readinessGates',
   'imagePullSecrets',
+  'hostname',
+  'subdomain',
+  'shareProcessNamespace',
+  'hostPID',
+  'hostIPC',
+  'runtimeClassName',
+  'dnsConfig',
+  'resourceClaims',
+  'overhead',
 ]
 const OF_CONTAINER = ['lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
+const REFUSED =
+  /\.(volumes|volumeMounts|initContainers|envFrom|valueFrom|securityContext|runtimeClassName|hostUsers|hostNetwork|schedulingGates|required\w+)$/
 const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 /** No old ReplicaSet is ever removed. */
 const DEFAULT_HISTORY = 10
@@ -30,6 +43,16 @@ export function warningsAbout(object: ApiObject): string[] {
   })
 }
 
+/**
+ * The first such field that a write adds. A stored object may have one already, and its controller must still be able to
+ * write what it owns.
+ */
+export function refusedField(object: ApiObject, old?: ApiObject): string | undefined {
+  if (object.metadata?.ownerReferences?.length) return undefined
+  const stored = old ? fieldsWithoutEffect(old) : []
+  return fieldsWithoutEffect(object).find((field) => REFUSED.test(field) && !stored.includes(field))
+}
+
 function fieldsWithoutEffect(object: ApiObject): string[] {
   const fields = setAmong(object.metadata, ['finalizers']).map((field) => `metadata.${field}`)
   if (object.kind === 'Pod') return [...fields, ...ofPod(object as Pod, 'spec')]
@@ -39,12 +62,16 @@ function fieldsWithoutEffect(object: ApiObject): string[] {
   if (object.kind === 'Node')
     return [...fields, ...setAmong((object as Node).spec, ['taints']).map(() => 'spec.taints')]
   if (object.kind !== 'Service') return fields
-  const { type = 'ClusterIP', sessionAffinity, externalIPs } = (object as Service).spec ?? {}
+  const { spec } = object as Service
+  const { type = 'ClusterIP', sessionAffinity, internalTrafficPolicy } = spec ?? {}
   return [
     ...fields,
     ...(type === 'ClusterIP' ? [] : [`spec.type ${type}`]),
     ...(sessionAffinity === 'ClientIP' ? ['spec.sessionAffinity'] : []),
-    ...(externalIPs?.length ? ['spec.externalIPs'] : []),
+    ...(internalTrafficPolicy === 'Local' ? ['spec.internalTrafficPolicy'] : []),
+    ...setAmong(spec, ['externalIPs', 'publishNotReadyAddresses', 'trafficDistribution']).map(
+      (field) => `spec.${field}`,
+    ),
   ]
 }
 
@@ -65,7 +92,11 @@ function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {
   const ofContainers = (spec?.containers ?? []).flatMap((container, at) =>
     ofContainer(container).map((field) => `containers[${at}].${field}`),
   )
-  return [...setAmong(spec, OF_POD), ...ofContainers].map((field) => `${path}.${field}`)
+  const ofAffinity = Object.entries(spec?.affinity ?? {}).flatMap(([kind, terms]) =>
+    setAmong(terms, Object.keys(terms ?? {})).map((field) => `affinity.${kind}.${field}`),
+  )
+  const ofUsers = spec?.hostUsers === false ? ['hostUsers'] : []
+  return [...setAmong(spec, OF_POD), ...ofAffinity, ...ofUsers, ...ofContainers].map((field) => `${path}.${field}`)
 }
 
 function ofContainer(container: Container): string[] {

@@ -1,6 +1,6 @@
 /**
- * Fields that this cluster stores and does not act on. Their writers get a warning. Otherwise, a pod might seem to be
- * isolated, and would not be.
+ * Fields that this cluster stores and does not implement. Their writers get a warning. Where it would be wrong to go on
+ * without such a field, the kubelet or the provisioner also lets the object wait, with an Event.
  *
  * Guarantee: every other field of the kinds that work is read by a component, or only describes its object.
  * `tests/apiserver/field-effects.test.ts` goes through all of them.
@@ -50,7 +50,6 @@ export const WITHOUT_EFFECT: Readonly<Record<string, Readonly<Record<string, IsI
   'core.v1.EphemeralContainer': always('volumeDevices'),
   'core.v1.ResourceRequirements': always('claims'),
   'core.v1.LifecycleHandler': always('tcpSocket'),
-  'core.v1.PodAffinityTerm': { namespaceSelector: (value) => Object.keys(value as Part).length > 0 },
   'core.v1.VolumeMount': { mountPropagation: (value) => value !== 'None', recursiveReadOnly: is('Enabled') },
   'core.v1.Volume': always(`${DRIVERS} gitRepo image`),
   'core.v1.EmptyDirVolumeSource': { medium: (value) => value !== 'Memory' },
@@ -93,9 +92,9 @@ const WITHOUT_EFFECT_ON_PERSISTENT_VOLUMES: Readonly<Record<string, (part: never
     const hasGroup = template?.spec?.securityContext?.fsGroup !== undefined
     return hasGroup && volumeClaimTemplates?.length ? `template.spec.${FS_GROUP}` : undefined
   },
-  // The kubelet creates a missing folder, whatever the type says.
+  // The kubelet mounts only folders.
   'core.v1.PersistentVolumeSpec': ({ hostPath }: NonNullable<PersistentVolume['spec']>) =>
-    hostPath?.type && hostPath.type !== 'DirectoryOrCreate' ? 'hostPath.type' : undefined,
+    hostPath?.type && !hostPath.type.startsWith('Directory') ? 'hostPath.type' : undefined,
 }
 
 /** "spec.hostIPC", "spec.template.spec.containers{main}.volumeDevices" */

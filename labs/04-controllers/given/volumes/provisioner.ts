@@ -78,12 +78,18 @@ const createClass = (): Action => ({ do: 'create', resource: 'storageClasses', o
 
 export function provision(
   claim: Stored<PersistentVolumeClaim>,
-  { metadata, reclaimPolicy, volumeBindingMode }: Stored<StorageClass>,
+  storageClass: Stored<StorageClass>,
   directory: string,
 ): Action[] {
+  const { metadata, reclaimPolicy, volumeBindingMode } = storageClass
   const { namespace, name, uid, annotations, deletionTimestamp } = claim.metadata
   const node = annotations?.[SELECTED_NODE]
   if (deletionTimestamp || (volumeBindingMode === 'WaitForFirstConsumer' && !node)) return []
+  const [unsupported] = unsupportedFields(claim, storageClass)
+  if (unsupported) {
+    const problem = `failed to provision volume with StorageClass "${metadata.name}": ${unsupported} is not supported`
+    return [note(claim, 'Warning', 'ProvisioningFailed', problem)]
+  }
   const volumeName = volumeNameOf(claim)
   const onNode = { key: 'kubernetes.io/hostname', operator: 'In', values: [node ?? ''] }
   const object: PersistentVolume = {
@@ -104,6 +110,19 @@ export function provision(
   const message = `Successfully provisioned volume ${volumeName}`
   const onSuccess = event(claim, 'Normal', 'ProvisioningSucceeded', message)
   return [{ do: 'create', resource: 'persistentVolumes', object, onSuccess }]
+}
+
+/** An empty folder would not be the volume that these fields ask for, such as a clone of another one. */
+function unsupportedFields({ spec = {} }: PersistentVolumeClaim, storageClass: StorageClass): string[] {
+  const isSet = {
+    dataSource: spec.dataSource ?? spec.dataSourceRef,
+    selector: spec.selector,
+    'volumeMode Block': spec.volumeMode === 'Block',
+    allowedTopologies: storageClass.allowedTopologies?.length,
+    mountOptions: storageClass.mountOptions?.length,
+    parameters: Object.keys(storageClass.parameters ?? {}).length,
+  }
+  return Object.entries(isSet).flatMap(([field, value]) => (value ? field : []))
 }
 
 /**

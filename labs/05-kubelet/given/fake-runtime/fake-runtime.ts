@@ -228,6 +228,7 @@ export function createFakeRuntime(options: FakeRuntimeOptions = {}): FakeRuntime
   return runtime
 }
 
+/** Nobody has looked at the image, so it has a user that is not root, which lets a pod with `runAsNonRoot` run. */
 function fakeImage(image: string): Image {
-  return { id: `sha256:${'0'.repeat(64)}`, repoTags: [image], sizeBytes: 1 }
+  return { id: `sha256:${'0'.repeat(64)}`, repoTags: [image], sizeBytes: 1, user: '65534' }
 }

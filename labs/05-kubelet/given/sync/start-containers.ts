@@ -21,6 +21,7 @@ import { containerEnvironment } from '../containers/environment.ts'
 import { processesSeenBy } from '../containers/ephemeral-containers.ts'
 import { runPostStart } from '../containers/lifecycle-hooks.ts'
 import { pullCredentials } from '../containers/pull-secrets.ts'
+import { verifySupported } from '../containers/unsupported-fields.ts'
 import { attemptsOf, latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { restartsOfLost } from '../status/lost-containers.ts'
 import { memoryVolumesOf } from '../volumes/empty-dir.ts'
@@ -203,6 +204,7 @@ async function startContainer(
   let held: HeldMounts | undefined
   const release = () => held?.release().catch((error: unknown) => parts.log.error(`mounts of container ${name}`, error))
   try {
+    await verifySupported(parts.client, pod, container)
     const environment = await containerEnvironment(pod, container, place.environmentSources, (message) =>
       recorder.record(subject, 'Warning', 'InvalidEnvironmentVariable', message),
     )

@@ -28,8 +28,14 @@ export function persistentVolumes(client: ApiClient, ensureFolder: EnsureFolder)
       throw new ContainerConfigError(`volume "${volumeName}" is not bound to the claim "${name}"`)
     }
     const path = spec.hostPath?.path ?? spec.local?.path
-    if (!path) throw new ContainerConfigError(`volume "${volumeName}" has a type that this kubelet does not support`)
-    if (await ensureFolder(path, !spec.local)) return path
+    const pathType = spec.local ? 'Directory' : spec.hostPath?.type || 'DirectoryOrCreate'
+    if (!path || spec.volumeMode === 'Block' || !pathType.startsWith('Directory')) {
+      throw new ContainerConfigError(`volume "${volumeName}" has a type that this kubelet does not support`)
+    }
+    if (spec.mountOptions?.length) {
+      throw new ContainerConfigError(`volume "${volumeName}" has mountOptions, which this kubelet does not support`)
+    }
+    if (await ensureFolder(path, pathType === 'DirectoryOrCreate')) return path
     throw new ContainerConfigError(`path "${path}" of volume "${volumeName}" does not exist`)
   }
 }

@@ -45,6 +45,11 @@ export function validateDefinition(object: ApiObject): readonly FieldError[] {
     const why = `protected groups must have approval annotation "${APPROVAL}", see https://github.com/kubernetes/enhancements/pull/1111`
     errors.push(required(`metadata.annotations[${APPROVAL}]`, why))
   }
+  if ((object.spec as { preserveUnknownFields?: boolean } | undefined)?.preserveUnknownFields) {
+    const why =
+      'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead'
+    errors.push(invalidValue('spec.preserveUnknownFields', 'true', why))
+  }
   return errors
 }
 
