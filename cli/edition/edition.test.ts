@@ -295,7 +295,7 @@ describe('a kit for a class that is written again', () => {
     writeFileSync(queue(), '// Mine')
     const { notes } = writeEdition(folder, new Map([['labs/04-controllers/lab.yaml', '']]), new Map())
     expect(readFileSync(queue(), 'utf8')).toBe('// Mine')
-    expect(notes).toEqual([expect.stringContaining('labs/03-scheduler is no longer part of this edition')])
+    expect(notes).toEqual([expect.stringContaining('labs/03-scheduler is no longer part of the course')])
   })
 
   it('takes checkpoints back that an earlier version had', () => {

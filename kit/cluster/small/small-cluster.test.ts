@@ -44,7 +44,7 @@ describe('--small', () => {
     claimDirectory(small, true)
     writeFileSync(small.layoutFile, '{}')
     claimDirectory(small, true)
-    expect(() => claimDirectory(small, false)).toThrow('Add --small')
+    expect(() => claimDirectory(small, false)).toThrow('is a small one')
     expect([big, small].map((each) => startCommand(each))).toEqual([
       'npm start -- --name big',
       'npm start -- --small --name demo',

@@ -6,8 +6,8 @@
  * One value of a topology label is a *topology domain*: zone z1, host node-2. Most questions about affinity are answered by
  * counting how many selected pods there are in each domain.
  *
- * Limit: an empty `namespaceSelector` selects all namespaces; one with requirements selects none, because this scheduler
- * does not watch namespaces.
+ * An empty `namespaceSelector` selects all namespaces. If it has requirements, the scheduler has already added the
+ * namespaces with those labels to the term's `namespaces`, so the selector itself selects no more.
  *
  * Source: kube-scheduler `plugins/interpodaffinity`, `framework/types.go` (AffinityTerm.Matches).
  */
