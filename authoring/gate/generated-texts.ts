@@ -12,6 +12,7 @@ import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { replaceSwitches } from '#course/switches/blocks.ts'
 import { switchesText } from '#course/switches/switches-text.ts'
+import { fillChangelog } from './changelog.ts'
 import { fillCore, fillCoreOrder } from './core-in-guide.ts'
 import { fillFigures } from './guide-figures.ts'
 import type { Course } from './read-course.ts'
@@ -60,6 +61,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }
   drafts.fill('docs/labs.md', (page) => fillCoreOrder(page, labs))
+  drafts.fill('CHANGELOG.md', (changelog) => fillChangelog(changelog, labs))
   drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))
   return drafts.changed
 }

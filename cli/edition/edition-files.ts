@@ -45,6 +45,7 @@ const ROOT_FILES = [
   '.npmrc',
   'pnpm-workspace.yaml',
   '.editorconfig',
+  'CHANGELOG.md',
   'LICENSE',
   '.devcontainer/devcontainer.json',
   'docs/browser.md',
