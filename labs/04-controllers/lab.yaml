@@ -147,6 +147,10 @@ steps:
     files: [claims.ts, replicaset/slow-start.ts, replicaset/expectations.ts, replicaset/reconcile.ts, replicaset/ranking.ts]
     size: { functions: 7, lines: 49 }
     tests: [tests/step-3-replicaset.test.ts]
+    changed:
+      2.0.0: >-
+        The patches that adopt and release pods must now name the resource `pods`, because the controller no longer
+        corrects it.
     hints:
       claim:
         question: >-
@@ -519,6 +523,10 @@ steps:
     files: [workloads/cron-job.ts]
     size: { functions: 3, lines: 36 }
     tests: [tests/step-12-cron-job.test.ts]
+    changed:
+      2.0.0: >-
+        `latestDue` must now cope with tens of thousands of missed times in a row, so it cannot follow them by
+        recursion.
     hints:
       nextTime:
         question: >-

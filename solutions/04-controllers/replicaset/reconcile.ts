@@ -22,6 +22,7 @@ const MAX_AT_ONCE = 500
 
 export interface ReplicaSetWorld {
   readonly owner: Stored<Replicator>
+  /** The resource of the owner, for its status. The pods have the resource 'pods'. */
   readonly resource: ReplicatorResource
   /** All pods in the namespace of the owner, whoever controls them. */
   readonly pods: readonly Stored<Pod>[]

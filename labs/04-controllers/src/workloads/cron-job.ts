@@ -43,7 +43,7 @@ export function nextTime(fields: CronFields, afterMs: number): number | undefine
  * accepted. Undefined: nothing is due.
  *
  * After a pause of three years, there may be a million missed times, or only three. Both must be quick: do not visit
- * them all.
+ * them all. Even so, you may have to pass tens of thousands, which is too many for one recursive call each.
  *
  * @lab 4.12 Find the time that was due last
  */
