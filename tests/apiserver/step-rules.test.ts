@@ -1,6 +1,7 @@
 /** Rules of the steps of lab 2, as the whole server applies them. Each answer is that of kube-apiserver 1.32.3. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createSimEtcdStore } from '#simulators/etcd-store.ts'
+import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { define, widgetDefinition } from './testing/definitions.ts'
 import { type InMemoryHandler, startHandler } from './testing/handler-in-memory.ts'
 
@@ -73,6 +74,7 @@ it('names the namespace and the resource in a refusal', async () => {
 })
 
 it('leaves 0 replicas out of a Scale, and sorts its selector by key', async () => {
+  onlyForOurSolution(2, 'that a Scale leaves 0 out')
   const selector = { matchLabels: labels, matchExpressions: [{ key: 'A', operator: 'DoesNotExist' }] }
   await handler.send('POST', DEPLOYMENTS, deployment('none', onHost, { replicas: 0, selector }))
   const { object } = await handler.send('GET', `${DEPLOYMENTS}/none/scale`)
