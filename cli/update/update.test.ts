@@ -226,8 +226,7 @@ describe('an update', () => {
   })
 
   it("keeps the learner's packages, and takes the new lock", () => {
-    const manifest = (version: string, devDependencies: object) =>
-      JSON.stringify({ version, imports: {}, devDependencies }, null, 2)
+    const manifest = (version: string, devDependencies: object) => JSON.stringify({ version, devDependencies }, null, 2)
     take(publish({ 'package.json': manifest('1', { oxc: '1', vite: '1' }), 'package-lock.json': 'first' }))
     write(clone, { 'package.json': manifest('1', { oxc: '1', prettier: '3', vite: '5' }), 'package-lock.json': 'mine' })
     const lines = take(
@@ -235,7 +234,6 @@ describe('an update', () => {
     )
     expect(JSON.parse(read('package.json'))).toEqual({
       version: '2',
-      imports: {},
       devDependencies: { oxc: '2', prettier: '3', vite: '2' },
     })
     expect([read('package-lock.json'), status()]).toEqual(['second', [' M package.json']])

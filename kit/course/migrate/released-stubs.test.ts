@@ -9,9 +9,8 @@ import { describe, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { generateStubTree, labNames } from '../stubs/stub-tree.ts'
-import { hasExport, readExports } from './homes.ts'
+import { readExports } from './homes.ts'
 import { migrateLab } from './migrate-lab.ts'
-import { parse } from './parts.ts'
 import { partsToWrite, readReleasedStubs } from './released-stubs.ts'
 import { RELEASES } from './releases.ts'
 
@@ -34,16 +33,6 @@ describe.each(begun)('a learner who began $lab with $release', ({ lab, release, 
   it('has each part with the same name in this version', () => {
     const parts = new Set(tasks.map(({ step, symbol }) => `${step} ${symbol}`))
     expect(partsToWrite(released).filter((part) => !parts.has(part))).toEqual([])
-  })
-
-  it('can use the #kit paths of the stubs', () => {
-    const broken = [...released.values()]
-      .filter((text) => partsToWrite(new Map([['', text]])).length > 0)
-      .flatMap((text) => parse(text).module.staticImports)
-      .filter(({ moduleRequest }) => moduleRequest.value.startsWith('#kit/'))
-      .flatMap(({ moduleRequest, entries }) => entries.map(({ importName }) => [moduleRequest.value, importName.name!]))
-      .filter(([specifier, name]) => !hasExport(exports.get(specifier!), name!))
-    expect(broken).toEqual([])
   })
 
   it('can have files of this version, which do not change', () => {

@@ -5,9 +5,11 @@
  * nor as a single function, and a chapter's file does not replace one that has passed more lessons. Files from an
  * older version are first migrated into today's stubs, as `npm run update` would migrate them.
  */
+
 import type { LessonRecords } from '#course/lessons/record.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { SavedFile, Texts } from '../course-data/lab-data.ts'
+import { isOutdated } from './is-outdated.ts'
 import type { MigratedWork, WorkToMigrate } from './migrate-work.ts'
 
 export interface Work {
@@ -93,7 +95,7 @@ async function migrateOlderFiles(texts: Texts, around: Surroundings): Promise<Mi
     const known = beginnings[path] ?? stub
     files[path] = { text, stub: known === stub ? guessBeginning(text, stub) : known }
   }
-  const isCurrent = Object.entries(files).every(([path, { stub }]) => stub === (stubs[path] ?? ''))
+  const isCurrent = Object.entries(files).every(([path, file]) => !isOutdated(file, stubs[path]))
   return isCurrent ? { texts: {}, notes: [] } : around.migrate({ files, stubs, exports })
 }
 

@@ -6,6 +6,7 @@ import type { Export } from '#course/migrate/homes.ts'
 import { migrateLab } from '#course/migrate/migrate-lab.ts'
 import { readParts } from '#course/migrate/parts.ts'
 import { type SavedFile, type Texts, textsOfLab } from '../course-data/lab-data.ts'
+import { isOutdated } from './is-outdated.ts'
 
 export interface WorkToMigrate {
   /** By path from the root. A file without a stub in this version is a helper, or has become given code. */
@@ -24,7 +25,7 @@ export interface MigratedWork {
 export async function run({ files, stubs, exports }: WorkToMigrate): Promise<MigratedWork> {
   const texts: Record<string, string> = {}
   const notes: string[] = []
-  const outdated = Object.keys(files).filter((path) => files[path]!.stub !== (stubs[path] ?? ''))
+  const outdated = Object.keys(files).filter((path) => isOutdated(files[path]!, stubs[path]))
   for (const lab of new Set(outdated.map((path) => path.split('/')[1]!))) {
     const folder = `labs/${lab}/src/`
     const paths = Object.keys(files).filter((path) => path.startsWith(folder))

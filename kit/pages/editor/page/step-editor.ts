@@ -13,6 +13,7 @@ import type { SiteData, Texts } from '../../course-data/lab-data.ts'
 import { parseSourceAddress, type SourcePlace } from '../../course-data/source-address.ts'
 import { button, html } from '../../elements.ts'
 import { arrangePanes, createTabs } from '../../panes/page/panes.ts'
+import { isOutdated } from '../../saved-work/is-outdated.ts'
 import { takeNewChanges } from '../../saved-work/page/changed-steps.ts'
 import { readResult } from '../../saved-work/page/saved-results.ts'
 import {
@@ -109,7 +110,9 @@ const changes = takeNewChanges(data.changedSteps)
 const updated = updateWork().then((notes) =>
   message.append(...[...notes, ...changes].map((note) => html('p', {}, note))),
 )
-const isUpToDate = Object.entries(data.stubs).every(([path, stub]) => (readFile(path)?.stub ?? stub) === stub)
+const isUpToDate = Object.entries(data.stubs).every(
+  ([path, stub]) => !isOutdated(readFile(path) ?? { text: stub, stub }, stub),
+)
 void (isUpToDate ? start() : updated.then(start))
 
 async function start(): Promise<void> {

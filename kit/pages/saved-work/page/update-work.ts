@@ -6,6 +6,7 @@
 import type { Texts } from '../../course-data/lab-data.ts'
 import { loadJson, startProgram } from '../../workers/page/start-worker.ts'
 import { guessBeginning } from '../incoming-work.ts'
+import { isOutdated } from '../is-outdated.ts'
 import type { MigratedWork, WorkToMigrate } from '../migrate-work.ts'
 import { migrateResults } from './saved-results.ts'
 import { allFiles, helperTexts, readFile, replaceFile, setAsideDamagedFiles } from './saved-work.ts'
@@ -49,7 +50,7 @@ export function migrateInWorker(input: WorkToMigrate): Promise<MigratedWork> {
 async function migrateInto(stubs: Texts): Promise<readonly string[]> {
   const helpers = helperTexts(stubs)
   const files = Object.fromEntries(Object.entries(allFiles()).filter(([path]) => path in stubs || path in helpers))
-  if (Object.entries(files).every(([path, { stub }]) => stub === (stubs[path] ?? ''))) return []
+  if (Object.entries(files).every(([path, file]) => !isOutdated(file, stubs[path]))) return []
   const { texts, notes } = await migrateInWorker({ files, stubs, exports: await loadJson('exports') })
   // Another tab may have changed a file meanwhile.
   const migrated = Object.entries(texts).filter(([path]) => readFile(path)?.text === files[path]!.text)
