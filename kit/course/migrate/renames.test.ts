@@ -9,6 +9,10 @@ it.each([
   [`export { busy } from ${RESULTS}`, `export { unschedulable as busy } from ${RESULTS}`],
   [`import * as is from ${RESULTS}\nis.busy(node.busy)`, `import * as is from ${RESULTS}\nis.unschedulable(node.busy)`],
   ['import { byChance } from "../given/rule-text"', 'import { withProbability as byChance } from "../given/rule-text"'],
+  [
+    'function podsToDelete(pods: readonly Stored<Pod>[], count: number) {}',
+    'function podsToDelete(pods: readonly Stored<Pod>[], count: number, _neighbours?: readonly Stored<Pod>[]) {}',
+  ],
   ['raft.officeTicks++', 'raft.leaderTicks++'],
 ])('renames once: %j', (before, after) => {
   expect(withTodaysNames(before)).toBe(after)

@@ -6,8 +6,10 @@
  */
 
 import { availableParallelism } from 'node:os'
+import { Writable } from 'node:stream'
 import type { TestSpecification, Vitest } from 'vitest/node'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { isScreen } from '#kit/system/screen.mjs'
 import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
 import type { Lab, Step } from '../../catalog.ts'
@@ -92,15 +94,20 @@ export async function createLabRunner(
   // Where loops are watched, a learner waits. A debugger must attach to each thread as it starts.
   const isAwaited = projectOptions.watchesLoops && !IS_DEBUGGED
   const pool = isAwaited ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread) : undefined
-  const vitest = await createVitest('test', {
-    config: false,
-    root,
-    watch: false,
-    maxWorkers,
-    reporters: [collector.reporter],
-    sequence: { sequencer: StepOrder },
-    projects: labProjects(selection, { ...projectOptions, root, replaced, pool }),
-  } as Parameters<typeof createVitest>[1])
+  const vitest = await createVitest(
+    'test',
+    {
+      config: false,
+      root,
+      watch: false,
+      maxWorkers,
+      reporters: [collector.reporter],
+      sequence: { sequencer: StepOrder },
+      projects: labProjects(selection, { ...projectOptions, root, replaced, pool }),
+    } as Parameters<typeof createVitest>[1],
+    {},
+    { stdout: outputOfVitest() },
+  )
 
   const replaceTexts = (texts: ReadonlyMap<string, string>) => {
     for (const path of [...replaced.keys(), ...texts.keys()]) vitest.invalidateFile(`${root}/${path}`)
@@ -263,4 +270,10 @@ function startRun(
     }
   }
   return { finished: run(), stop }
+}
+
+/** Vitest hides the cursor in every terminal, also in one that does not understand that. */
+function outputOfVitest(): Writable {
+  if (isScreen(process.stdout)) return process.stdout
+  return new Writable({ write: (chunk, _encoding, done) => process.stdout.write(chunk, done) })
 }
