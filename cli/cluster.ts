@@ -51,6 +51,7 @@ import { parseArgs } from 'node:util'
 import { explained } from '#cluster/readiness/diagnosis.ts'
 import { usualCluster } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
+import { refuseRepeatedOptions } from '#course/terminal/repeated-options.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { kill, load, logs, start, stop } from './cluster/components.ts'
@@ -111,9 +112,8 @@ try {
 }
 
 function readFlags(args: string[]) {
-  const { values, positionals, tokens } = parseArgs({ args, options: OPTIONS, allowPositionals: true, tokens: true })
-  const names = tokens.filter((token) => token.kind === 'option' && token.name === 'name')
-  if (names.length > 1) throw new UsageError('Name only one cluster at a time. Nothing has changed.')
+  refuseRepeatedOptions(args, OPTIONS)
+  const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true })
   const deleteData = values['delete-data']
   const name = values.name ?? usualCluster()
   const flags = { namespace: 'default', ...values, name, isNamed: values.name !== undefined, deleteData }

@@ -9,7 +9,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 it.each([
   ['small', [], {}, /--delete-data --name default\n.*--delete-data --name small$/m],
   ['demo', [], {}, /Say which cluster you mean/],
-  ['demo', ['--name', 'demo', '--name', 'default'], {}, /only one cluster/],
+  ['demo', ['--name', 'demo', '--name', 'default'], {}, /--name is given twice/],
   ['demo', ['--name', 'default'], { npm_config_dry_run: 'true' }, /--dry-run.*Nothing has changed/s],
 ])('beside the cluster %s, "down --delete-data" with %j and %j deletes nothing', (other, args, variables, refusal) => {
   const cwd = mkdtempSync(join(tmpdir(), 'demand-name-'))

@@ -9,15 +9,15 @@ import { startTaintEvictionController } from '#controllers/given/nodes/controlle
 import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
 import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
 import { startVolumeBinder } from '#controllers/given/volumes/controller.ts'
-import { afterRelease } from '#controllers/volumes/binding.ts'
-import { resources } from '#kit/api/resources.ts'
 import { together } from '#controllers/given/writes.ts'
 import { reconcileNamespace } from '#controllers/namespaces/reconcile.ts'
 import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
 import { podsToDelete } from '#controllers/replicaset/ranking.ts'
+import { afterRelease } from '#controllers/volumes/binding.ts'
 import { cronStep } from '#controllers/workloads/cron-job.ts'
 import { orderedStep } from '#controllers/workloads/stateful-set.ts'
 import type { CoreEvent, CronJob, Job, PersistentVolume, Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { Decision, Write } from '#kit/contracts/controllers.ts'
 import {
   ago,

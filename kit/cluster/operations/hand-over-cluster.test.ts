@@ -54,6 +54,16 @@ describe('after a start with sudo', skipWithout(process.getuid?.() === 0 ? [] : 
     for (const file of [...OTHER_FILES, ...OTHER_FILES.map(dirname)]) expect(ownerOf(file), file).toBe(0)
   })
 
+  it("in the dev container, the folder's owner gets them", () => {
+    const { directory, ownerOf } = afterSudo()
+    vi.stubEnv('SUDO_UID', undefined)
+    handOverCluster(directory)
+    expect(ownerOf('kubeconfig')).toBe(0)
+    vi.stubEnv('IN_DEV_CONTAINER', '1')
+    handOverCluster(directory)
+    expect(ownerOf('kubeconfig')).toBe(USER)
+  })
+
   it('no link leads to another file', () => {
     const { directory, path, ownerOf } = afterSudo()
     symlinkSync(path('my-host-path'), path('logs/to-folder'))

@@ -9,17 +9,19 @@ import { lchownSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Does nothing without `sudo`.
+ * Does nothing without `sudo`, except in the dev container. Root works there in a folder of the host's user.
  *
  * @param {string} home the folder in which the user works. If it is not theirs, nothing is handed over.
  * @param {readonly string[]} paths of files and folders. Those that do not exist are left out.
  * @param {(path: string, isFolder: boolean) => boolean} isIncluded chooses among all that is below these paths
  */
 export function handOver(home, paths, isIncluded = () => true) {
-  const uid = Number(process.env.SUDO_UID)
-  const gid = Number(process.env.SUDO_GID)
-  if (process.getuid?.() !== 0 || !(uid > 0) || !(gid >= 0)) return
-  if (statSync(home, { throwIfNoEntry: false })?.uid !== uid) return
+  if (process.getuid?.() !== 0) return
+  const owner = statSync(home, { throwIfNoEntry: false })
+  const { SUDO_UID, SUDO_GID, IN_DEV_CONTAINER } = process.env
+  const uid = Number(IN_DEV_CONTAINER ? owner?.uid : SUDO_UID)
+  const gid = Number(IN_DEV_CONTAINER ? owner?.gid : SUDO_GID)
+  if (!(uid > 0) || !(gid >= 0) || owner?.uid !== uid) return
 
   /** @param {string} path @param {boolean} isNamed */
   function visit(path, isNamed) {
