@@ -101,6 +101,18 @@ describeWith(['chromium'], 'work in a page', () => {
     expect(await stored('labs/03-scheduler/src/tolerations.ts')).toContain('// Größe: a first attempt ✔')
   })
 
+  it('that began before its step changed gets the sentence about that change, once', async () => {
+    const stub = readReleasedStubs('04-controllers', 'c2d25fa0').get('workloads/updates.ts')!
+    const text = stub.replace(/throw new NotImplemented\([^)]*\)/, 'return []')
+    await store({ 'kit.file.labs/04-controllers/src/workloads/updates.ts': JSON.stringify({ text, stub }) })
+    await site.open('lab-3.5.html')
+    const message = await editor.waitForText('#message', 'Step 4.15 has changed in version 2.0.0.')
+    expect(message.match(/has changed in version/g)).toHaveLength(1)
+    await page.reload()
+    await editor.write('// Mine.')
+    expect(await editor.text('#message')).not.toContain('has changed')
+  })
+
   it('is migrated into new stubs exactly as by npm run update, and kept as it was', async () => {
     const lab = '03-scheduler'
     const stubs = generateStubTree(repositoryRoot, lab).files
