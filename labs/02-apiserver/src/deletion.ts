@@ -41,7 +41,7 @@ export type DeletionDecision =
  * default is 30, and a negative number means 1.
  *
  * Only the kubelet of the pod's node (`spec.nodeName`) ends a grace period, after it has stopped the containers.
- * Whatever the request says, a pod must not wait for a report that nobody will send. A kubelet has nothing more to do
+ * Whatever the request says, a pod that no kubelet will stop gets no grace period. A kubelet has nothing more to do
  * with a pod whose `status.phase` is Succeeded or Failed.
  *
  * @lab 2.9 Find the grace period
@@ -98,11 +98,12 @@ export function finalizersFor(
  * - `finalizers`: those of `finalizersFor`; missing if there are none. `otherFinalizers` hold the object, too.
  * - `generation`, if the object has one: one more than before it was marked.
  *
- * A later DELETE can shorten the grace period by naming a number in `options`. Only that number counts then, even if
- * the pod has ended since, and a negative one means 1. A kubelet names 0 when it has cleaned up. There are two more
- * rules:
+ * A later DELETE can shorten the grace period by naming a number in `options`. Only that number counts then, and not
+ * `gracePeriodSeconds`, even if the pod has ended since. A negative number means 1. A kubelet names 0 when it has cleaned
+ * up. There are two more rules:
  *
- * - If the shortened period would end before now, it ends now, and its length is at most 1 (as since Kubernetes 1.33).
+ * - If the shortened period would end before now, it ends now. Its length then becomes 1, or 0 if the request names 0
+ *   (as since Kubernetes 1.33).
  * - While the grace period is above 0, a DELETE that does not shorten it is ignored, together with its policy.
  *
  * @lab 2.9 Decide what a DELETE does

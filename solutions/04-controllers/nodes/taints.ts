@@ -48,8 +48,8 @@ export function isOurs({ key, effect }: Taint): boolean {
  * - While a problem lasts, no new pods come to the node. When the problem is over, the taints for that problem are
  *   removed.
  * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, at the latest when a second check finds the same problem.
- * - Without a `NoExecute` taint, the evictions on a node are cancelled. So if one of these two problems replaces the
- *   other, its `NoExecute` taint replaces the other's in the same check.
+ * - If a node changes from one of these two problems to the other, its `NoExecute` taint is swapped in the same check,
+ *   because a moment without such a taint would cancel the node's evictions.
  * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.
  * - Each new taint has a `timeAdded` of now (`toTime`). A taint that stays is not changed.
  * - Taints that are not ours (`isOurs`) stay. Taints keep their order, and new ones come last.
