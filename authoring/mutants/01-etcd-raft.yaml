@@ -1314,12 +1314,6 @@
   find: 'return knowsCommitted(raft) && raft.pendingChangeIndex <= raft.appliedIndex'
   replace: return knowsCommitted(raft)
 - step: "1.13"
-  name: changes-before-its-term-is-settled
-  mistake: A leader begins a change before it has committed an entry of its own term. This was a mistake in the Raft dissertation.
-  file: raft/membership.ts
-  find: 'return knowsCommitted(raft) && raft.pendingChangeIndex <= raft.appliedIndex'
-  replace: return raft.pendingChangeIndex <= raft.appliedIndex
-- step: "1.13"
   name: committed-is-enough
   hint: mayChangeMembers
   mistake: Begins the next change when the last one is committed, but not yet applied.

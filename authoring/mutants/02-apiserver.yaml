@@ -6,18 +6,11 @@
   find: "const insideNamespace = parts[2] !== undefined && !NAMESPACE_SUBRESOURCES.includes(parts[2])"
   replace: "const insideNamespace = parts[2] !== undefined"
 - step: "2.1"
-  name: decodes-before-cutting
-  mistake: Decodes the whole path first, so an encoded slash in a name becomes a separator.
+  name: does-not-decode
+  mistake: Does not decode the parts of the path, so an object with a colon in its name is not found.
   file: request-info.ts
-  find: |-
-    path
-        .split('/')
-        .filter((part) => part !== '')
-        .map(decodeURIComponent)
-  replace: |-
-    decodeURIComponent(path)
-        .split('/')
-        .filter((part) => part !== '')
+  find: ".map(decodeURIComponent)"
+  replace: ".map(String)"
 - step: "2.1"
   name: watch-of-one-object
   mistake: Treats a GET of one object as a watch.
@@ -957,8 +950,20 @@
   name: claims-empty-lists
   mistake: Owns a list without items.
   file: managed-fields/fields-of.ts
-  find: "? undefined"
-  replace: "? EMPTY"
+  find: "isList || hasParts"
+  replace: "hasParts"
+- step: "2.15"
+  name: owns-no-empty-list
+  mistake: Owns no empty list in a map or without a schema, so such a list stays when it is no longer applied.
+  file: managed-fields/fields-of.ts
+  find: "    if (node) fields[element] = node"
+  replace: "    if (node && (child.type.shape === 'leaf' || JSON.stringify(child.value) !== '[]')) fields[element] = node"
+- step: "2.15"
+  name: null-replaces-a-map
+  mistake: An applied null replaces a map that has entries, so the entries of other managers are lost without a conflict.
+  file: managed-fields/merge.ts
+  find: "  if (applied === null) return live\n"
+  replace: ""
 - step: "2.15"
   name: replaces-lists
   hint: mergeApplied

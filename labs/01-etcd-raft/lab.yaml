@@ -636,7 +636,7 @@ steps:
           when it is appended, committed or applied?
         plan: >-
           The leader counts with the voters of a change only once it has applied its entry. So the earlier change must
-          be applied, and not only committed. The other three conditions are in the comment.
+          be applied, and not only committed. The other conditions are in the comment.
         recipe: >-
           All four must be true: `role === 'leader'`, `transferee === null`, `knowsCommitted(raft)`, and
           `pendingChangeIndex <= appliedIndex`.

@@ -13,7 +13,7 @@ steps:
   - id: "2.1"
     title: Request paths
     points: 5
-    hours: 2.5
+    hours: 3
     files: [request-info.ts]
     size: { functions: 2, lines: 28 }
     order: [resourceVerb, parseRequestInfo]
@@ -549,11 +549,15 @@ steps:
           under `pair.element` unless it is undefined.
   - id: "2.15"
     title: Server-side apply
+    changed:
+      2.0.0: >-
+        `mergeApplied` keeps a map that has entries when null is applied to it, and `fieldsOf` owns an empty list that is
+        an entry of a map or has no schema.
     points: 10
     hours: 3.5
     star: true
     files: [managed-fields/fields-of.ts, managed-fields/merge.ts, managed-fields/apply.ts]
-    size: { functions: 4, lines: 49 }
+    size: { functions: 4, lines: 47 }
     tests: [tests/step-15-apply.test.ts]
     hints:
       fieldsOf:
@@ -561,12 +565,12 @@ steps:
           Each child has a type, and so has the value around it. Which of the two says whether the child is a field of a
           struct?
         plan: >-
-          A child without parts is a member, unless it is an empty list that could have items. For a child with parts,
-          collect its fields. It is a member itself unless the value around it is a struct.
+          A child without parts is a member, unless it is an empty list of the shape list or set. Treat that like a
+          child with parts, and collect its fields. It is a member itself unless the value around it is a struct.
         recipe: >-
-          Go through each `[element, child]` of `childrenOf(type, value)`. If the child has parts, its node is
-          `nodeOf(type.shape !== 'struct', fieldsOf(child.type, child.value))`. An empty array whose type is no leaf has
-          no node. All others have `EMPTY`. Store a node unless it is undefined.
+          Go through each `[element, child]` of `childrenOf(type, value)`. If the child has parts, or is an array of the
+          shape list or set, its node is `nodeOf(type.shape !== 'struct', fieldsOf(child.type, child.value))`. All
+          others have `EMPTY`. Store a node unless it is undefined.
       mergeApplied:
         question: >-
           A merge never removes anything. With which of the two values do you start, so that nothing can get lost? Are 0
@@ -575,7 +579,7 @@ steps:
           Begin with the live value, and merge each applied field into it, with the type of this field. Where nothing is
           divided, the applied value wins. Lists go to `mergeItems`.
         recipe: >-
-          Follow the four cases in order, and compare with `=== undefined`. For the shapes list and set, return
+          Follow the five cases in order, and compare with `===`. For the shapes list and set, return
           `mergeItems(type, live, applied)`. Otherwise, return `applied` unless both are maps (`isMap`). Copy `live`,
           and set each applied field to `mergeApplied(type.field(name), live[name], value)`.
       mergeItems:

@@ -179,13 +179,18 @@ describe('step 2.15', () => {
       [{ value: { x: 1 } }, { value: 'off' }],
       [{ value: { x: 1 } }, { value: [1, 2] }],
       [{ value: 'off' }, { value: { x: 1 } }],
-      [{ limits: { x: '1' } }, { limits: null }],
     ])('sees neither the value %j nor its fields if %j replaces it', async (first, second) => {
       await defineWidgets()
       await applyWidget(specOf(first))
       expect((await applyWidget(specOf(second))).object.spec).toEqual(specOf(second))
       expect(lastArguments().live.spec).toEqual(specOf({}))
       expect(JSON.stringify(lastArguments().before)).not.toContain('f:x')
+    })
+
+    it('stores null in place of a map whose entries only this manager has applied', async () => {
+      await defineWidgets()
+      await applyWidget(specOf({ limits: { x: '1' } }))
+      expect((await applyWidget(specOf({ limits: null }))).object.spec).toEqual(specOf({ limits: null }))
     })
   })
 

@@ -482,7 +482,7 @@ describe('terms', () => {
     {
       scenario: 'Member a of term 3 receives a vote request and a vote of term 2. Both arrive late.',
       rule: 'A request of an older term is refused, and the answer contains the newer term. An answer of an older term is ignored.',
-      source: 'Raft §5.1; etcd-io/raft raft_paper_test.go TestRejectStaleTermMessage',
+      source: 'Raft §5.1',
     },
     () => {
       const raft = member({ term: 3, role: 'candidate', votedFor: 'a', votes: { a: true } })

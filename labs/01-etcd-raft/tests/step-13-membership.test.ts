@@ -102,7 +102,7 @@ describe('mayChangeMembers', () => {
     'is true when a change cannot split the cluster',
     {
       scenario: 'Members in different situations are asked whether a change may start.',
-      rule: 'A change is committed by the voters that resulted from the previous change. It needs a leader that knowsCommitted and is not handing over, and nothing else.',
+      rule: 'A change is committed by the voters that resulted from the previous change. It needs a leader that has applied that change and is not handing over.',
       source: "Ongaro's thesis §4.1; its correction of July 2015",
     },
     () => {
@@ -110,7 +110,7 @@ describe('mayChangeMembers', () => {
       expect({
         settled: may(settled),
         'an earlier change, applied': may({ ...settled, pendingChangeIndex: 2 }),
-        'nothing of its own term committed': may({ log: '1:x 2:', commitIndex: 1 }),
+        'a new leader with old entries to apply': may({ log: '1:x 1:y 2:', commitIndex: 1, pendingChangeIndex: 2 }),
         'an earlier change, not applied': may({
           log: '1:x 2: 2:',
           commitIndex: 3,
@@ -130,7 +130,7 @@ describe('mayChangeMembers', () => {
       }).toEqual({
         settled: true,
         'an earlier change, applied': true,
-        'nothing of its own term committed': false,
+        'a new leader with old entries to apply': false,
         'an earlier change, not applied': false,
         'an earlier change, not committed': false,
         'only commands to apply': true,
@@ -186,8 +186,9 @@ describe('proposeChange', () => {
       noteRule('If mayChangeMembers says no, for any reason, nothing is appended.')
       noteScenario('A leader is asked to add d during a leadership transfer.')
       expect(proposeChange(leaderState({ ...settled, transferee: 'b' }), addVoter('d'), ''), 'the result').toBe(false)
-      noteScenario('A leader that has committed no entry of its term is asked to add d.')
-      expect(proposeChange(leaderState({ ...settled, commitIndex: 1 }), addVoter('d'), ''), 'the result').toBe(false)
+      noteScenario('A new leader that has not applied the entries of its predecessor is asked to add d.')
+      const elected = leaderState({ log: '1:x 1:y 2:', commitIndex: 1, pendingChangeIndex: 2 })
+      expect(proposeChange(elected, addVoter('d'), ''), 'the result').toBe(false)
     },
   )
 })

@@ -89,12 +89,12 @@ function splitPath(path: string): string[] {
     .map(decodeURIComponent)
 }
 
-/** The name in a field selector `metadata.name=NAME`. */
+/** The name in a field selector `metadata.name=NAME`. A comma after a backslash is part of a value. */
 function selectedName(query: ApiRequest['query']): string {
-  const terms = (query.fieldSelector?.[0] ?? '').split(',')
+  const terms = query.fieldSelector?.[0]?.match(/(?:\\.|[^\\,])+/g) ?? []
   for (const term of terms) {
-    const [, name] = /^metadata\.name==?([^=]+)$/.exec(term) ?? []
-    if (name) return name
+    const [, value] = /^metadata\.name==?((?:[^\\=]|\\[\\,=])+)$/.exec(term) ?? []
+    if (value) return value.replace(/\\(.)/g, '$1')
   }
   return ''
 }

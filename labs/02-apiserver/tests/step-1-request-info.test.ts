@@ -211,13 +211,17 @@ describe('the path', () => {
   )
 
   labTest(
-    'is decoded part by part',
+    'is decoded',
     {
-      scenario: 'A name with a percent-encoded slash in it: /api/v1/namespaces/shop/pods/a%2Fb.',
-      rule: 'An encoded slash is part of a name, and separates nothing.',
+      scenario:
+        'A name has a percent-encoded colon in it: /apis/rbac.authorization.k8s.io/v1/clusterroles/system%3Anode.',
+      rule: 'The parts of the path are decoded (splitPath).',
       source: 'RFC 3986 §2.4',
     },
-    () => expect(parse('GET', '/api/v1/namespaces/shop/pods/a%2Fb')).toMatchObject({ name: 'a/b', subresource: '' }),
+    () => {
+      const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/system%3Anode'
+      expect(parse('GET', path)).toMatchObject({ name: 'system:node', subresource: '' })
+    },
   )
 
   labTest(

@@ -98,6 +98,13 @@ describe('an empty value', () => {
     () => {
       const web = { '.': {}, 'f:name': {}, 'f:image': {}, 'f:args': {} }
       expect(fieldsOf(type, sent)).toEqual({ 'f:spec': { 'f:containers': { 'k:{"name":"web"}': web } } })
+      noteRule('An entry of a map is a member, even if it is an empty list.')
+      const sets: FieldType = { shape: 'map', field: () => ({ shape: 'set' }) }
+      expect(fieldsOf(sets, { zones: [] }), 'a map of sets').toEqual({ 'f:zones': {} })
+      noteRule('A field without a schema has the shape map. A list in it is not divided, so it is a member.')
+      const untyped: FieldType = { shape: 'map', field: () => untyped }
+      const open: FieldType = { shape: 'struct', field: () => untyped }
+      expect(fieldsOf(open, { zones: [] }), 'a field without a schema').toEqual({ 'f:zones': {} })
     },
   )
 
@@ -118,6 +125,9 @@ describe('an empty value', () => {
         metadata: { finalizers: ['a/b'], labels: { app: 'web' } },
         spec: { containers: [container('web', { env: [{ name: 'A', value: '1' }], args: [] })] },
       })
+      noteRule('In a custom resource, null may be applied to a map or a list. It removes nothing from them either.')
+      const nulls = { metadata: { finalizers: null, labels: null } }
+      expect(mergeApplied(type, live, nulls), 'null applied to finalizers and labels').toEqual(live)
     },
   )
 })

@@ -15,7 +15,7 @@ import { EMPTY, type FieldSet, nodeOf } from './field-set.ts'
  * | the field                                                     | member? | example                                                          |
  * |---------------------------------------------------------------|---------|------------------------------------------------------------------|
  * | is not divided further (`hasParts` is false)                  | yes     | `replicas: 3`, `emptyDir: {}`                                    |
- * | is an empty list that could have items (its type is no leaf)  | no      | `finalizers: []`                                                 |
+ * | is an empty list in a struct, and has the shape list or set   | no      | `finalizers: []`                                                 |
  * | is divided, and is a field of a struct                        | no      | `spec: { replicas: 3 }`: only `.spec.replicas` is a member       |
  * | is divided, and is an item of a list or an entry of a map     | yes     | a container: both the container and its fields are members       |
  *
@@ -26,12 +26,9 @@ import { EMPTY, type FieldSet, nodeOf } from './field-set.ts'
 export function fieldsOf(type: FieldType, value: unknown): FieldSet {
   const fields: Record<string, FieldSet> = {}
   for (const [element, child] of childrenOf(type, value)) {
-    const isEmptyList = child.type.shape !== 'leaf' && Array.isArray(child.value) && child.value.length === 0
-    const node = hasParts(child.type, child.value)
-      ? nodeOf(type.shape !== 'struct', fieldsOf(child.type, child.value))
-      : isEmptyList
-        ? undefined
-        : EMPTY
+    const isList = (child.type.shape === 'list' || child.type.shape === 'set') && Array.isArray(child.value)
+    const isDivided = isList || hasParts(child.type, child.value)
+    const node = isDivided ? nodeOf(type.shape !== 'struct', fieldsOf(child.type, child.value)) : EMPTY
     if (node) fields[element] = node
   }
   return fields

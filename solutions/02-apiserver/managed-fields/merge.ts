@@ -14,6 +14,7 @@ import { type FieldSet, isMember } from './field-set.ts'
  *
  * - One of them is undefined: return the other one.
  * - Neither is divided into fields (`hasParts`), or there is no type: the applied value wins.
+ * - `live` is divided, and `applied` is null: return `live`. Like `{}`, null removes no field of another manager.
  * - Structs and maps: start with the fields of `live`, and merge each applied field into it with `mergeApplied`.
  *   `type.field(name)` is the type of the field. It is undefined for fields that nobody can own, such as a name.
  * - Lists and sets: `mergeItems`.
@@ -23,6 +24,7 @@ import { type FieldSet, isMember } from './field-set.ts'
 export function mergeApplied(type: FieldType | undefined, live: unknown, applied: unknown): unknown {
   if (applied === undefined) return live
   if (live === undefined || !type || (!hasParts(type, live) && !hasParts(type, applied))) return applied
+  if (applied === null) return live
   if (type.shape === 'list' || type.shape === 'set') return mergeItems(type, asList(live), asList(applied))
   if (type.shape === 'leaf' || !isMap(live) || !isMap(applied)) return applied
   const merged: Record<string, unknown> = { ...live }

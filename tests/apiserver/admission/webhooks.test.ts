@@ -139,6 +139,19 @@ it.each([
   expect(webhook.reviews).toEqual([])
 })
 
+it('matches an object selector against the Scale, which lacks the labels of its Deployment', async () => {
+  const path = 'apps/v1/namespaces/default/deployments'
+  const labels = { checked: 'yes' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } }
+  const metadata = { name: 'shop', labels }
+  await handler.send('POST', path, { metadata, spec: { selector: { matchLabels: labels }, template } })
+  const rules = [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments/*'] }]
+  await configure('validating', () => ({ allowed: false }), { rules, objectSelector: { matchLabels: labels } })
+  const scaled = await handler.send('PUT', `${path}/shop/scale`, { metadata: { name: 'shop' }, spec: { replicas: 2 } })
+  expect(scaled.code).toBe(200)
+  expect((await handler.send('PUT', `${path}/shop`, (await handler.send('GET', `${path}/shop`)).object)).code).toBe(400)
+})
+
 it('shows an object in the version that the rule names', async () => {
   const rule = { apiGroups: ['autoscaling'], apiVersions: ['v1'], operations: ['*'], resources: ['*'] }
   const webhook = await configure('validating', allow, { rules: [rule] })

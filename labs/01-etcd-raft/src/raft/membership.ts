@@ -53,8 +53,8 @@ export function membersAfter({ voters, learners }: Members, { kind, member }: Me
  * resulted from the previous change. `pendingChangeIndex` is the index of that earlier change, or 0. Ordinary commands
  * delay no change.
  *
- * Only a leader appends, and not while it hands over to a `transferee`. As a second protection, a new leader also waits
- * until it `knowsCommitted`.
+ * Only a leader appends, and not while it hands over to a `transferee`. As a second protection, a new leader may also
+ * wait until it `knowsCommitted`. etcd does not, and the tests accept both.
  *
  * Example: "add d" is committed in this very moment, and a client asks for "add e". Whose answers would we count?
  *

@@ -26,8 +26,8 @@ function withField(type: FieldType, name: string, fieldType: FieldType): FieldTy
 }
 
 /**
- * The live value without the parts that the applied value replaces. `mergeApplied` expects that a map meets only a map,
- * a list only a list, and an applied item at most one live item.
+ * The live value without the parts that the applied value replaces. `mergeApplied` expects that a map meets only a map or
+ * null, a list only a list or null, and an applied item at most one live item.
  */
 export function withoutReplaced(type: FieldType, live: unknown, applied: unknown): unknown {
   if (!hasParts(type, live) || !hasParts(type, applied)) return live
@@ -47,7 +47,7 @@ export function withoutReplaced(type: FieldType, live: unknown, applied: unknown
   }
   const fields = Object.entries(live as JsonMap).flatMap(([name, value]) => {
     const child = sent.get(fieldElement(name))
-    if (!child || child.type.shape === 'leaf') return [[name, value]]
+    if (!child || child.type.shape === 'leaf' || child.value === null) return [[name, value]]
     const hasSameForm = isMap(value) === isMap(child.value) && Array.isArray(value) === Array.isArray(child.value)
     return hasSameForm ? [[name, withoutReplaced(child.type, value, child.value)]] : []
   })

@@ -15,7 +15,7 @@ import { EMPTY, type FieldSet, nodeOf } from './field-set.ts'
  * | the field                                                     | member? | example                                                          |
  * |---------------------------------------------------------------|---------|------------------------------------------------------------------|
  * | is not divided further (`hasParts` is false)                  | yes     | `replicas: 3`, `emptyDir: {}`                                    |
- * | is an empty list that could have items (its type is no leaf)  | no      | `finalizers: []`                                                 |
+ * | is an empty list in a struct, and has the shape list or set   | no      | `finalizers: []`                                                 |
  * | is divided, and is a field of a struct                        | no      | `spec: { replicas: 3 }`: only `.spec.replicas` is a member       |
  * | is divided, and is an item of a list or an entry of a map     | yes     | a container: both the container and its fields are members       |
  *

@@ -15,6 +15,7 @@ import { type FieldSet, isMember } from './field-set.ts'
  *
  * - One of them is undefined: return the other one.
  * - Neither is divided into fields (`hasParts`), or there is no type: the applied value wins.
+ * - `live` is divided, and `applied` is null: return `live`. Like `{}`, null removes no field of another manager.
  * - Structs and maps: start with the fields of `live`, and merge each applied field into it with `mergeApplied`.
  *   `type.field(name)` is the type of the field. It is undefined for fields that nobody can own, such as a name.
  * - Lists and sets: `mergeItems`.

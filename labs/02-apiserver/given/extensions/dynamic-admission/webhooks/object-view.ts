@@ -106,7 +106,9 @@ export async function matchingView(
   const { row, old, draft, subresource } = review
   const rows = matching.matchPolicy === 'Exact' ? [row] : [row, ...cluster.otherVersions(row)]
   const { namespaced } = row.resource
-  const objectLabels = [draft, old].flatMap((object) => (object ? [object.metadata?.labels ?? {}] : []))
+  // The selector sees the object that the webhook gets. A Scale or a Binding does not have the labels of its parent.
+  const { show } = viewOf(row, review)
+  const objectLabels = [draft, old].flatMap((object) => (object ? [show(object).metadata?.labels ?? {}] : []))
   const namespaceLabels = await namespaceLabelsOf(review, cluster)
   const views = rows.map((one) => ({ one, view: viewOf(one, review) }))
   const found = views.find(({ view: { operation, resource } }) =>
