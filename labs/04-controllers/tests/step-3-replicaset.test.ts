@@ -228,7 +228,8 @@ describe('which pods are deleted first', () => {
       noteInput('a and b are on n1, and c is on n2; the neighbours are these three, and two more pods on n2')
       const pods = [own('a'), own('b'), own('c', { node: 'n2' })]
       const neighbours = [...pods, pod('x', { node: 'n2' }), pod('y', { node: 'n2' })]
-      expect(names(podsToDelete(pods, 1, neighbours))).toEqual(['c'])
+      const choose: (pods: Stored<Pod>[], count: number, neighbours: Stored<Pod>[]) => Stored<Pod>[] = podsToDelete
+      expect(names(choose(pods, 1, neighbours))).toEqual(['c'])
     },
   )
 
