@@ -128,10 +128,10 @@
       raft.electionElapsed = 0
 - step: "1.1"
   name: counts-itself-before-its-disk
-  mistake: A leader counts entries as stored that are only in its memory, and loses them in a crash after others relied on them.
+  mistake: A new leader counts its next entry as stored before it has written it.
   file: raft/election.ts
   find: raft.progress[raft.id]!.matchIndex = raft.stableIndex
-  replace: raft.progress[raft.id]!.matchIndex = lastIndex(raft.log)
+  replace: raft.progress[raft.id]!.matchIndex = nextIndex
 - step: "1.1"
   name: new-leader-trusts-old-knowledge
   mistake: A new leader assumes that every member has its whole log.

@@ -109,14 +109,24 @@ function splitPath(path: string): string[] {
     .map(decodeURIComponent)
 }
 
-/** The name in a field selector `metadata.name=NAME`. A comma after a backslash is part of a value. */
+/**
+ * The name in a field selector `metadata.name=NAME`. A comma after a backslash is part of a value. The result is "" if
+ * there is no such name, or if no object can have it.
+ */
 function selectedName(query: ApiRequest['query']): string {
   const terms = query.fieldSelector?.[0]?.match(/(?:\\.|[^\\,])+/g) ?? []
   for (const term of terms) {
     const [, value] = /^metadata\.name==?((?:[^\\=]|\\[\\,=])+)$/.exec(term) ?? []
-    if (value) return value.replace(/\\(.)/g, '$1')
+    if (!value) continue
+    const name = value.replace(/\\(.)/g, '$1')
+    return isPathSegment(name) ? name : ''
   }
   return ''
+}
+
+/** Whether a name can be one part of a path, as the name of every object must. */
+function isPathSegment(name: string): boolean {
+  return name !== '.' && name !== '..' && !/[/%]/.test(name)
 }
 
 function nonResource({ method, path }: Pick<ApiRequest, 'method' | 'path'>): RequestInfo {

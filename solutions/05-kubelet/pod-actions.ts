@@ -20,7 +20,7 @@ export interface ContainerToKill {
    *
    * - `Container main definition changed, will be restarted`
    * - `Container main failed liveness probe, will be restarted`, or the same with `startup`. Under the policy `Never`,
-   *   the part behind the comma is missing.
+   *   the message ends with `probe`, because the container will not be restarted.
    */
   readonly message: string
 }
@@ -123,6 +123,11 @@ export function initProgress(pod: Pod, status: RuntimePodStatus): InitProgress {
  *   it is in `containersToKill`, and its new start is part of the same actions.
  * - A sandbox holds an address. A pod in which no app container will run any more has ended: it keeps no sandbox, and
  *   gets no new one.
+ *
+ * For a pod's first sandbox, `killPod` may be true or false, because there is nothing to stop.
+ *
+ * A pod that is being deleted needs no rule of its own here: as soon as the caller notices the deletion, it stops the
+ * pod and no longer calls you. Until then, `shouldRestart` says no for its containers, and the rules above still hold.
  *
  * Example: under `OnFailure`, the sandbox has stopped. Container a has exited with 0, and b still runs. `shouldRestart`
  * says no to both, but this pod has not ended.

@@ -13,7 +13,7 @@ import { latestContainer, type RuntimePodStatus } from '#kubelet/given/runtime/r
  *
  * The pod's `restartPolicy` says whether a container that has exited runs again: `Always` (the default), `OnFailure`
  * (after an exit code other than 0), or `Never`. Under each policy, a container gets its first start, and never runs
- * twice at the same time. A pod that is being deleted (it has a `deletionTimestamp`) starts nothing.
+ * twice at the same time. For a pod that is being deleted (it has a `deletionTimestamp`), the answer is always no.
  *
  * Creating an attempt and starting it are two calls, and the kubelet may have been killed between them. For an attempt
  * in the state `CONTAINER_UNKNOWN`, the answer is your choice.

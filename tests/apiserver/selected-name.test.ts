@@ -7,6 +7,11 @@ it.each([
   ['metadata.name!=db\\,metadata.name=web', ''],
   ['metadata.name=web\\,db', 'web,db'],
   ['metadata.name=a\\=b', 'a=b'],
+  ['metadata.name=a/b', ''],
+  ['metadata.name=a%b', ''],
+  ['metadata.name=.', ''],
+  ['metadata.name=..', ''],
+  ['metadata.name=a..b', 'a..b'],
 ])('reads the field selector %s as the name "%s"', (selector, name) => {
   const query = { fieldSelector: [selector] }
   expect(parseRequestInfo({ method: 'GET', path: '/api/v1/pods', query }).name).toBe(name)

@@ -293,11 +293,13 @@ describe('changes of role', () => {
       const { progress } = raft.inspect()
       expect(Object.keys(progress).sort(), 'members whose progress is kept').toEqual(['a', 'b', 'c', 'd'])
       expect(progress, 'progress of each member').toMatchObject({
-        a: { matchIndex: 2, nextIndex: 4 },
+        a: { nextIndex: 4 },
         b: { matchIndex: 0, nextIndex: 4 },
         c: { matchIndex: 0, nextIndex: 4 },
         d: { matchIndex: 0, nextIndex: 4 },
       })
+      // etcd 3.5 takes its last index. That is safe, too: a leader commits by counting only entries of its own term.
+      expect(progress.a?.matchIndex, 'matchIndex of the leader').toBeOneOf([2, 3])
       noteRule('Each member has a progress of its own. In a shared object, the answer of one would count for all.')
       expect(new Set(Object.values(progress)).size, 'different objects in progress').toBe(4)
 

@@ -209,7 +209,7 @@ describe('the holder of a token', () => {
     {
       scenario: 'The token of the pod web on node-1; and one bound to a secret, of which nothing is told.',
       rule: 'The user name is the subject. The groups are those for all service accounts and for those of the namespace. Other data is in extra.',
-      source: 'kubernetes pkg/serviceaccount/util.go (ServiceAccountInfo.UserInfo)',
+      source: 'apiserver pkg/authentication/serviceaccount/util.go (ServiceAccountInfo.UserInfo)',
     },
     () => {
       const user = userOfClaims(claims)

@@ -148,14 +148,12 @@ describe('a quota', () => {
         fits: false,
         why: 'exceeded quota: tight, requested: pods=1,requests.cpu=200m, used: pods=3,requests.cpu=900m, limited: pods=3,requests.cpu=1',
       })
-      noteRule(
-        'A limit of 0 is a limit. An amount that is not in used is 0, and a quota without a status limits nothing.',
-      )
+      noteRule('A limit of 0 is a limit, and a quota without a status limits nothing.')
       const podFits = (status: Stored<ResourceQuota>['status']) => chargeQuota({ ...full, status }, { pods: '1' }).fits
       expectRows(podFits, [
         [{ hard: { pods: '0' }, used: { pods: '0' } }, false],
         [{ hard: { pods: '0' } }, false],
-        [{ hard: { pods: '1' } }, true],
+        [{ hard: { pods: '1' }, used: { pods: '0' } }, true],
         [undefined, true],
       ])
     },

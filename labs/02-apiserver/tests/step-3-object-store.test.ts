@@ -9,6 +9,7 @@ import { combinations } from '#testing/all-inputs.ts'
 import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { refusal } from '#testing/refusal.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { randomFor, stored } from './fixtures.ts'
 
@@ -86,13 +87,19 @@ describe('the transactions', () => {
     },
     () => {
       const value = withoutVersion(stored())
-      expect(creation(KEY, stored()).compare, 'compare').toEqual({ key: KEY, modRevision: 0 })
+      expect(creation(KEY, value).compare, 'compare').toEqual({ key: KEY, modRevision: 0 })
       noteRule('The transaction puts the text of the object, with the lease if there is one.')
-      expect(parsed(creation(KEY, stored()))?.success).toEqual({ put: { key: KEY, value } })
+      expect(parsed(creation(KEY, value))?.success).toEqual({ put: { key: KEY, value } })
       noteInput('an object with the lease lease-1')
-      expect(parsed(creation(KEY, stored(), 'lease-1'))?.success).toEqual({
+      expect(parsed(creation(KEY, value, 'lease-1'))?.success).toEqual({
         put: { key: KEY, value, lease: 'lease-1' },
       })
+      noteRule('The resourceVersion of a new object counts for nothing. Ignore it, or refuse it as Kubernetes does.')
+      noteInput('an object with the resourceVersion 7')
+      if (refusal(() => creation(KEY, stored())) === '') {
+        expect(creation(KEY, stored()).compare, 'compare').toEqual({ key: KEY, modRevision: 0 })
+        expect(parsed(creation(KEY, stored()))?.success).toEqual({ put: { key: KEY, value } })
+      }
     },
   )
 
@@ -218,7 +225,7 @@ describe('many writers', () => {
       const random = randomFor(context)
       const etcd = createSimEtcdStore()
       const store = new ObjectStore(etcd)
-      await store.create(KEY, stored({}, { count: 0 }))
+      await store.create(KEY, withoutVersion(stored({}, { count: 0 })))
       const versions = await Promise.all(
         Array.from({ length: 20 }, async () => {
           const after = await store.guaranteedUpdate(KEY, async (pod) => {
@@ -243,7 +250,7 @@ describe('many writers', () => {
     async () => {
       const store = new ObjectStore(createSimEtcdStore())
       const results = await Promise.all(
-        Array.from({ length: 10 }, (_, i) => store.create(KEY, stored({ uid: `uid-${i}` }))),
+        Array.from({ length: 10 }, (_, i) => store.create(KEY, withoutVersion(stored({ uid: `uid-${i}` })))),
       )
       const winners = results.filter((result) => result !== undefined)
       expect(winners).toHaveLength(1)
@@ -261,7 +268,7 @@ describe('many writers', () => {
     async () => {
       const etcd = createSimEtcdStore()
       const store = new ObjectStore(etcd)
-      const old = await store.create(KEY, stored({}, { count: 1 }))
+      const old = await store.create(KEY, withoutVersion(stored({}, { count: 1 })))
       await store.guaranteedUpdate(KEY, async (pod) => ({ put: { ...pod, count: 2 } }))
       const shown: unknown[] = []
       await store.guaranteedUpdate(
@@ -287,7 +294,7 @@ describe('many writers', () => {
     async () => {
       const etcd = createSimEtcdStore()
       const store = new ObjectStore(etcd)
-      await store.create(KEY, stored())
+      await store.create(KEY, withoutVersion(stored()))
       etcd.beforeTxn = () => {
         etcd.beforeTxn = undefined
         etcd.delete(KEY)
@@ -385,7 +392,7 @@ interface Write {
   readonly name: string
   /** The server puts the pod with `creation`, instead of `change`. */
   readonly creates: boolean
-  /** What the pod to put says about its own version. */
+  /** What the pod to put says about its own version. A pod that is created has none. */
   readonly resourceVersion: string | undefined
   /** The content of the pod to put. Undefined stands for a removal. */
   readonly count: number | undefined
@@ -410,7 +417,8 @@ function playWrites(writes: readonly Write[], tell: Tell): void {
     return { succeeded: true, revision }
   }
 
-  for (const { server, name, creates, resourceVersion, count, lease } of writes) {
+  for (const { server, name, creates, resourceVersion: sentVersion, count, lease } of writes) {
+    const resourceVersion = creates ? undefined : sentVersion
     const key = `/registry/pods/default/${name}`
     const current = creates ? undefined : known.get(server + key)
     if (current?.count === count) continue

@@ -6,7 +6,8 @@
  * to objects. If its pod or its service account is deleted, it is no longer accepted, although the signature is still
  * correct.
  *
- * Source: kubernetes `pkg/serviceaccount/{claims,util}.go`; RFC 7519; KEP-1205.
+ * Source: kubernetes `pkg/serviceaccount/claims.go`; apiserver `pkg/authentication/serviceaccount/util.go`; RFC 7519;
+ * KEP-1205.
  */
 import type { UserInfo } from '#kit/contracts/apiserver.ts'
 import { serviceAccountUser } from './role-objects.ts'
