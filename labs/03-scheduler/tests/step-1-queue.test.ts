@@ -412,11 +412,11 @@ describe('a pod whose attempt failed', () => {
   )
 
   labTest(
-    'each change of spec or labels wakes an unschedulable pod, and no other change does',
+    'each change of spec or labels wakes an unschedulable pod, and a change of its status does not',
     {
       scenario:
         'A pod is unschedulable, and its back-off has ended. An event brings it with a new resourceVersion. The input shows what else differs.',
-      rule: 'Only a change of spec or labels can help the pod. Such a change may add, replace or remove something.',
+      rule: 'A change of spec or labels can help the pod. Such a change may add, replace or remove something. A changed annotation may wake the pod, too, but need not.',
       source: QUEUE,
       waitsFor: MOVE_ALL,
     },
@@ -445,6 +445,8 @@ describe('a pod whose attempt failed', () => {
         queue.retryLater(queued(podWith(before, '1')), 0, 'unschedulable')
         queue.add(podWith(structuredClone(after), '2'), 20_000)
         const mayHelp = before.spec !== after.spec || before.labels !== after.labels
+        // Without queueing hints, kube-scheduler also wakes a pod whose annotations have changed (isPodUpdated).
+        if (!mayHelp && before.annotations !== after.annotations) continue
         expectEqual(queue.sizes().active === 1, mayHelp, 'whether the pod is active')
       }
     },

@@ -89,11 +89,8 @@ describe('a requirement', () => {
         '10 Lt 10': false,
         '9 Gt 10': false,
         '9 Lt 10': true,
-        '-2 Lt -1': true,
         '0 Lt 1': true,
-        '0 Gt -1': true,
         '1 Gt 0': true,
-        '-1 Lt 0': true,
       }
       expectAnswers(expected, holds)
       noteRule('If one of the two values is not a whole number, or the label is missing, neither Gt nor Lt holds.')

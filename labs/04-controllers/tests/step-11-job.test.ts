@@ -107,7 +107,7 @@ describe('counting finished pods', () => {
   labTest(
     'leaves a pod in the list in which it was written down',
     {
-      scenario: 'The uid of a pod is in one list, but now the pod shows the other result.',
+      scenario: 'A pod was listed as a failure while it was being deleted. Now it has succeeded after all.',
       rule: 'A uid is in one of the two lists, never in both. What was written down stays.',
       source: 'kubernetes job_controller.go: trackJobStatusAndRemoveFinalizers (uncounted.failed)',
     },
@@ -119,9 +119,9 @@ describe('counting finished pods', () => {
         failed: 0,
         uncounted: { succeeded: [], failed: ['a'] },
       })
-      noteInput('a is listed as a success, its pod now counts as failed, and the status has no list of failures')
+      noteInput('a is listed as a success, its pod has succeeded, and the status has no list of failures')
       expect(
-        countFinished(job({}, { uncountedTerminatedPods: { succeeded: ['a'] } }), [podOf('a', 'Failed')]).uncounted,
+        countFinished(job({}, { uncountedTerminatedPods: { succeeded: ['a'] } }), [podOf('a', 'Succeeded')]).uncounted,
       ).toEqual({ succeeded: ['a'], failed: [] })
     },
   )

@@ -28,7 +28,7 @@ export interface FinishedPods {
  *
  * - The controller crashes between two writes. The next one knows only `job` and `pods`.
  * - Each pod begins with the finalizer. A pod without it may disappear at once, or stay for days.
- * - A pod may count as failed (`hasFailed`) in one call and as succeeded (`hasSucceeded`) in the next, or the reverse.
+ * - A pod may count as failed (`hasFailed`) in one call and as succeeded (`hasSucceeded`) in the next.
  *   The result that was written into the status counts.
  *
  * Example: the status says `succeeded: 4`, and now a fifth pod succeeds. From this call on, `succeeded` plus the length
