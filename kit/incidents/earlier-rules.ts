@@ -4,6 +4,12 @@
  * Their moves name pods, and a generated name depends on the order and the time of all requests before it. So these
  * games run components that behave as they did then. `tests/released/incident-games.test.ts` replays such games.
  */
+import { startAutoscalerController } from '#controllers/given/autoscaler/controller.ts'
+import {
+  type AutoscalerDecision,
+  type AutoscalerWorld,
+  reconcileAutoscaler,
+} from '#controllers/given/autoscaler/reconcile.ts'
 import { startControllerManager } from '#controllers/given/controller-manager.ts'
 import { startCronJobController } from '#controllers/given/cron-job/controller.ts'
 import { type CronJobWorld, reconcileCronJob, SCHEDULED } from '#controllers/given/cron-job/reconcile.ts'
@@ -20,6 +26,7 @@ import type { Incident } from './incident.ts'
 const EARLIER_CONTROLLERS: Starters = {
   tainteviction: (context) => startTaintEvictionController(context, evictionTimeFromTimeAdded),
   cronjob: (context) => startCronJobController(context, reconcileWithoutManualJobs),
+  horizontalpodautoscaler: (context) => startAutoscalerController(context, reconcileWithOneDirection),
 }
 
 /** The options for the cluster of a game with the rules 1 or 2. */
@@ -44,4 +51,10 @@ function evictionTimeFromTimeAdded(pod: Pod, taints: readonly Taint[], seenMs: n
 /** A CronJob ignored the Jobs from `kubectl create job --from`. */
 function reconcileWithoutManualJobs(world: CronJobWorld): Decision {
   return reconcileCronJob({ ...world, jobs: world.jobs.filter(({ metadata }) => metadata.annotations?.[SCHEDULED]) })
+}
+
+/** The policies of an autoscaler counted only the earlier changes in the direction in which it wanted to go. */
+function reconcileWithOneDirection(world: AutoscalerWorld): AutoscalerDecision {
+  const direction = reconcileAutoscaler({ ...world, events: [] }).event?.change ?? 0
+  return reconcileAutoscaler({ ...world, events: world.events.filter(({ change }) => change * direction > 0) })
 }

@@ -1,4 +1,4 @@
-/** Each number of replicas in the table is what the controller manager of Kubernetes 1.32.3 chose for the same input. */
+/** Each number of replicas in the tables is what the controller manager of Kubernetes 1.32.3 chose for the same input. */
 import { expect, it } from 'vitest'
 import { measure } from '#controllers/given/autoscaler/measure.ts'
 import { type AutoscalerWorld, reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
@@ -103,4 +103,28 @@ it('grows when the window for growth has passed', () => {
 it('does not round an average value to a whole percent (calcPlainMetricReplicas)', () => {
   const resource = { name: 'cpu', target: { type: 'AverageValue', averageValue: '1' } }
   expect(measure({ type: 'Resource', resource }, worldOf(pods(2, 1505)), 2).proposed).toBe(4)
+})
+
+it('counts a policy from the start of its period (calculateScaleUpLimitWithScalingRules)', () => {
+  const behavior = { scaleUp: { policies: [{ type: 'Pods', value: 1, periodSeconds: 60 }] } }
+  // There were 6 pods at the start of the period, so the policy allows 7.
+  const world = { ...worldOf(pods(2, 4000), { behavior }), events: [{ atMs: -30_000, change: -4 }] }
+  expect(reconcileAutoscaler(world).event?.change).toBe(5)
+})
+
+const SHRINKS_SLOWLY = {
+  behavior: { scaleDown: { stabilizationWindowSeconds: 0, policies: [{ type: 'Pods', value: 1, periodSeconds: 60 }] } },
+}
+
+it.each<[string, UsedPod[], Settings]>([
+  ['DesiredWithinRange', pods(2, 1000), {}],
+  ['ScaleUpLimit', pods(2, 2000), {}],
+  ['TooManyReplicas', pods(30, 2000), {}],
+  ['ScaleDownLimit', pods(6, 0), SHRINKS_SLOWLY],
+  ['TooFewReplicas', pods(2, 0), SHRINKS_SLOWLY],
+])('names the limit that applies (convertDesiredReplicasWithBehaviorRate): %s', (reason, all, settings) => {
+  const conditions = expect.arrayContaining([expect.objectContaining({ type: 'ScalingLimited', reason })])
+  expect(reconcileAutoscaler(worldOf(all, settings)).actions.at(-1)).toMatchObject({
+    object: { status: { conditions } },
+  })
 })

@@ -37,7 +37,8 @@ export function limitWithoutBehavior(current: number): number {
 export function policyLimit(rules: Rules, sign: 1 | -1, current: number, events: readonly ScaleEvent[], nowMs: number) {
   if (rules.selectPolicy === 'Disabled') return current
   const limits = (rules.policies ?? []).map(({ type, value, periodSeconds }) => {
-    const changes = events.filter(({ atMs, change }) => atMs > nowMs - periodSeconds * 1000 && change * sign > 0)
+    // A policy counts from the number of pods at the start of its period, so changes in both directions matter.
+    const changes = events.filter(({ atMs }) => atMs > nowMs - periodSeconds * 1000)
     const before = current - changes.reduce((sum, { change }) => sum + change, 0)
     const far = type === 'Pods' ? before + sign * value : before * (1 + (sign * value) / 100)
     return sign > 0 ? Math.max(current, Math.ceil(far)) : Math.min(current, Math.max(0, Math.floor(far)))

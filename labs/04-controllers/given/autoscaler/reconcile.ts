@@ -4,7 +4,7 @@
  * Source: kubernetes `pkg/controller/podautoscaler/horizontal.go` (reconcileAutoscaler).
  */
 
-import { type Proposal, stabilized, withinLimits } from '#controllers/workloads/autoscaler.ts'
+import { type Proposal, type ScaleLimits, stabilized, withinLimits } from '#controllers/workloads/autoscaler.ts'
 import type { ApiObject, HorizontalPodAutoscaler, MetricStatus, Stored } from '#kit/api/objects.ts'
 import type { Decision, ResourceName, UpdateAction } from '#kit/contracts/controllers.ts'
 import { toTime } from '../times.ts'
@@ -75,19 +75,20 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   // A proposal at the very edge of the window is left out here, so that a window of 0 delays nothing.
   const inWindow = history.filter(({ atMs }) => atMs > nowMs - windowMs)
   const calm = Math.min(stabilized(current, inWindow, proposed, nowMs, windowMs), ...ceilings)
-  const wanted = withinLimits(calm, {
+  const limits = {
     min,
     max,
     up: behavior ? policyLimit(grow, 1, current, world.events, nowMs) : limitWithoutBehavior(current),
     down: policyLimit(shrink, -1, current, world.events, nowMs),
-  })
+  }
+  const wanted = withinLimits(calm, limits)
   const isRescaled = wanted !== current
   const progress = {
     current,
     desired: wanted,
     isRescaled,
     metrics: found.flatMap(({ status }) => status ?? []),
-    conditions: [ability(current, wanted, calm, proposed), ...activity(highest), limitation(calm, min, max)],
+    conditions: [ability(current, wanted, calm, proposed), ...activity(highest), limitation(calm, limits)],
   }
   const reason = isOutside
     ? `Current number of replicas ${current < min ? 'below Spec.MinReplicas' : 'above Spec.MaxReplicas'}`
@@ -174,9 +175,12 @@ function activity(metric: Measurement | undefined): ConditionWords[] {
   return [['ScalingActive', 'True', 'ValidMetricFound', message]]
 }
 
-function limitation(wanted: number, min: number, max: number): ConditionWords {
+function limitation(wanted: number, { min, max, down, up }: ScaleLimits): ConditionWords {
   const type = 'ScalingLimited'
   const message = (where: string) => `the desired replica count is ${where} replica count`
+  const tooFast = (change: string) => `the desired replica count is ${change} faster than the maximum scale rate`
+  if (wanted > up && up < max) return [type, 'True', 'ScaleUpLimit', tooFast('increasing')]
+  if (wanted < down && down > min) return [type, 'True', 'ScaleDownLimit', tooFast('decreasing')]
   if (wanted > max) return [type, 'True', 'TooManyReplicas', message('more than the maximum')]
   if (wanted < min) return [type, 'True', 'TooFewReplicas', message('less than the minimum')]
   return [type, 'False', 'DesiredWithinRange', 'the desired count is within the acceptable range']
