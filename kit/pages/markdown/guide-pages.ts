@@ -44,6 +44,7 @@ const BEFORE_LABS = {
     ...docs('first-hour', 'labs', 'browser', 'small-components', 'glossary'),
     'kit/upstream-names.md',
     ...docs('upgrading'),
+    'CHANGELOG.md',
   ],
 }
 /** By reader, as in `docs/README.md`. The pages of the incidents join the first group. */
@@ -107,7 +108,7 @@ function pictureHtml(root: string, path: string, description: string): string {
 
 function documentPage(root: string, source: string, chapter: string): GuidePage {
   const markdown = withLinkedSolutions(root, readFileSync(join(root, source), 'utf8'))
-  const name = basename(source.replace('/README', ''))
+  const name = basename(source.replace('/README', '')).toLowerCase()
   return { file: name.replace(/\.md$/, '.html'), title: titleOf(markdown), chapter, source, markdown }
 }
 

@@ -18,7 +18,7 @@ const SANDBOX_USAGE = { cpuMillicores: 0, workingSetBytes: 512 * 1024 }
 export interface FakeRuntimeOptions {
   readonly clock?: Clock
   readonly entropy?: Entropy
-  /** Images that are "on this machine". Default: every image. */
+  /** Images that are "on this machine", and run as root. Default: every image. */
   readonly images?: readonly string[]
   /** What some images do. Without it, each image runs and does nothing. */
   readonly behaviour?: ImageBehaviour | undefined
@@ -225,10 +225,11 @@ export function createFakeRuntime(options: FakeRuntimeOptions = {}): FakeRuntime
     return options.images?.includes(image) ?? !behaviour?.lacks(image)
   }
 
-  return runtime
-}
+  /** An image that is only assumed to exist has a user that is not root, which lets a pod with `runAsNonRoot` run. */
+  function fakeImage(image: string): Image {
+    const user = options.images ? '' : '65534'
+    return { id: `sha256:${'0'.repeat(64)}`, repoTags: [image], sizeBytes: 1, user }
+  }
 
-/** Nobody has looked at the image, so it has a user that is not root, which lets a pod with `runAsNonRoot` run. */
-function fakeImage(image: string): Image {
-  return { id: `sha256:${'0'.repeat(64)}`, repoTags: [image], sizeBytes: 1, user: '65534' }
+  return runtime
 }
