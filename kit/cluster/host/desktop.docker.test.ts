@@ -101,9 +101,9 @@ describe('an engine with the habits of a desktop product', skipWithout(process.e
     onTestFinished(() => ownEngine?.iptables(`-D ${rule}`))
     const finding = /packets for 10\.96\.0\.10:53 do not arrive.*another Kubernetes.*Turn off Kubernetes/s
 
-    const output = await npmRun('up', '--small', '--nodes', '1', '--name', name, '--detach')
-    expect(output).toMatch(finding)
-    expect(output).not.toContain('Ready')
+    const start = npmRun('up', '--small', '--nodes', '1', '--name', name, '--detach')
+    await expect(start).rejects.toMatchObject({ code: 1, stdout: expect.stringMatching(finding) })
+    await expect(start).rejects.toMatchObject({ stdout: expect.not.stringContaining('Ready') })
     expect(await npmRun('cluster', 'status', '--name', name)).toMatch(finding)
     const findings = JSON.parse(await npmRun('doctor', '--json'))
     expect(findings).toContainEqual(
