@@ -43,8 +43,10 @@ export const preemption: WriteRule<Pod> = {
       if (!scarceFor(victim, rivals, node))
         return `${nameOf(victim)} was preempted, although it holds nothing that is scarce`
       if (stronger.length > 1 || evidence.faults.wasHit(write.by)) return undefined
-      if (scarceFor(victim, rivalsThatComeFirst(victim, rivals, view, evidence), node)) return undefined
-      return `${nameOf(victim)} was preempted, although ${nameOf(stronger[0]!)} needs only less important victims`
+      const preemptor = stronger[0]!
+      const left = withoutOtherVictims(rivals, preemptor, evidence)
+      if (scarceFor(victim, rivalsThatComeFirst(victim, left, view), node)) return undefined
+      return `${nameOf(victim)} was preempted, although ${nameOf(preemptor)} needs only less important victims`
     }),
 }
 
@@ -53,18 +55,21 @@ function excludeEachOther(pod: Pod, other: Pod): boolean {
   return sharesClaim || canRepel(pod, other) || sharedHostPort(pod, other) !== undefined
 }
 
-/** The pods that may keep their room before the victim: they are at least as important, or a budget protects them. */
-function rivalsThatComeFirst(victim: Pod, rivals: readonly Stored<Pod>[], view: View, evidence: Evidence): Pod[] {
-  const otherVictims = evidence.history
+/** A pod that is as important as the preemptor was preempted for another pod, and keeps its room until it is gone. */
+function withoutOtherVictims(rivals: readonly Stored<Pod>[], preemptor: Pod, evidence: Evidence): Stored<Pod>[] {
+  const preempted = evidence.history
     .since(evidence.cluster.elapsedMs - DELIVERY_MS)
     .filter((write) => write.by === 'kube-scheduler' && write.resource === 'pods' && beginsDeletion(write))
     .map((write) => objectOf(write).metadata.uid)
+  return rivals.filter((pod) => !preempted.includes(pod.metadata.uid) || priorityOf(pod) >= priorityOf(preemptor))
+}
+
+/** The pods that may keep their room before the victim: they are at least as important, or a budget protects them. */
+function rivalsThatComeFirst(victim: Pod, rivals: readonly Stored<Pod>[], view: View): Pod[] {
   const budgets = view.list<PodDisruptionBudget>('PodDisruptionBudget')
   const isProtected = ({ metadata: { namespace, labels } }: Stored<Pod>) =>
     budgets.some(
       ({ metadata, spec }) => metadata.namespace === namespace && matchesLabelSelector(spec?.selector, labels),
     )
-  return rivals
-    .filter(({ metadata }) => !otherVictims.includes(metadata.uid))
-    .filter((pod) => priorityOf(pod) >= priorityOf(victim) || isProtected(pod))
+  return rivals.filter((pod) => priorityOf(pod) >= priorityOf(victim) || isProtected(pod))
 }

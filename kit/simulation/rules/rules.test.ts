@@ -499,6 +499,21 @@ it('the scheduler preempts the less important of two pods that would do', async 
   expect(await rulesBrokenBy(preempting(1), [])).toEqual(['preemption'])
 })
 
+it('the victim of an earlier preemption keeps its room from a pod that is no more important', async () => {
+  const preemptingTwice = (cluster: Script) => {
+    cluster.betweenWritesMs = 5
+    cluster.node('2')
+    const victim = cluster.create('Pod', 'web-1', { spec: spec({ priority: 5, nodeName: 'node-1' }) })
+    const urgent = [1, 2].map((number) => cluster.create('Pod', `urgent-${number}`, { spec: spec({ priority: 9 }) }))
+    cluster.update(victim, { metadata: { ...victim.metadata, deletionTimestamp: '2026-01-01T00:00:30Z' } }, SCHEDULER)
+    for (const pod of urgent) cluster.delete(pod)
+    const spare = cluster.create('Pod', 'spare', { spec: spec({ priority: 1, nodeName: 'node-1' }) })
+    cluster.create('Pod', 'web-2', { spec: spec({ priority: 5 }) })
+    cluster.delete(spare, SCHEDULER)
+  }
+  expect(await rulesBrokenBy(preemptingTwice, [])).toEqual([])
+})
+
 it('a short fault of the node controller is no excuse for marking a node that is alive', async () => {
   const markedAfter = (waitMs: number) => (cluster: Script) => {
     const node = cluster.node()
