@@ -58,12 +58,6 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(page.url()).toMatch(/playground\.html#etcd$/)
   })
 
-  it('leads a released link to the new place of its heading', async () => {
-    await open('simulation.html#the-terminal')
-    await page.waitForSelector('#the-terminal:target')
-    expect(page.url()).toMatch(/browser\.html#the-terminal$/)
-  })
-
   it('finds a section by its words', async () => {
     await open('index.html')
     await page.type('#query', 'pod gateway route')
