@@ -89,6 +89,8 @@ steps:
       - TokenBucket.reserveMs
       - RateLimiter.delayMs
     tests: [tests/step-2-workqueue.test.ts]
+    changed:
+      2.0.0: The tests now check that `addAfter` keeps the delay of a key that is in the queue already.
     hints:
       Workqueue.addAfter:
         plan: >-
