@@ -30,7 +30,7 @@ const ownProjects = labProjects(
 /** An editor lists all tests that it finds. So the kit's own are there only if the command asks for them. */
 const namesKitTest = process.argv
   .slice(2)
-  .some((arg) => /^(authoring|checker|cli|kit|tests)([\\/]|$)/.test(relative(repositoryRoot, arg)))
+  .some((arg) => /^(authoring|checker|cli|extras|kit|tests)([\\/]|$)/.test(relative(repositoryRoot, arg)))
 const wantsKitTests = isNpmTest || Boolean(process.env.LAB_MINE) || namesKitTest
 
 sayWhatIsJudged()

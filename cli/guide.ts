@@ -16,7 +16,6 @@
  */
 
 import { existsSync } from 'node:fs'
-import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type Lab, readCatalog } from '#course/catalog.ts'
@@ -32,9 +31,9 @@ import { isScreen } from '#kit/system/screen.mjs'
 import { indent, pageWidth } from '#terminal/layout.ts'
 import { page } from '#terminal/pager.ts'
 import { createPaint, wantsColours } from '#terminal/paint.ts'
-import { createProgressLine } from '#terminal/progress-line.ts'
-import { UsageError, wholeNumber } from '#terminal/usage-error.ts'
+import { UsageError } from '#terminal/usage-error.ts'
 import { otherWatchedCluster, withClusterName } from './guide/cluster-name.ts'
+import { loadAddOns } from './launch/add-ons.ts'
 
 const LAB_OR_STEP = /^(lab-?)?\d\d?(\.\d+)?$/i
 const PART_OF_PAGE = /^(\d\d?|all|see)$/
@@ -132,27 +131,11 @@ function unfold(guide: string, command: string, wanted: string | undefined): str
   throw new UsageError(`There is no answer "${wanted}". Name 1 to ${answers.length}, or all: ${command} all`)
 }
 
-const USUAL_PORT = '6480'
-
 /** Until the process is ended. */
-async function serve(wanted?: string): Promise<number> {
-  const port = wholeNumber('--port', wanted ?? USUAL_PORT, 0, 65_535)
-  // The terminal's guide does without them: they take a second to load.
-  const progress = createProgressLine(process.stdout)
-  progress.show('Writing the pages')
-  const { siteFiles } = await import('#pages/site/site-files.ts')
-  const { serveSite } = await import('#pages/site/serve-site.ts')
-  const files = await siteFiles(repositoryRoot)
-  progress.clear()
-  const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
-    if (wanted !== undefined || error.code !== 'EADDRINUSE') throw error
-    console.log(
-      `Port ${port} is in use, so the site has another address. Work that you saved at the usual address will not appear here.`,
-    )
-    return serveSite(files, 0)
-  })
-  console.log(`Open http://127.0.0.1:${(server.address() as AddressInfo).port}/ in a browser. Stop: Ctrl-C`)
-  return new Promise(() => {})
+async function serve(port: string | undefined): Promise<number> {
+  const [site] = await loadAddOns<{ serve(port: string | undefined): Promise<number> }>('server')
+  if (!site) throw new UsageError('This copy of the kit has no site. Read the book in the terminal: npm run guide')
+  return site.serve(port)
 }
 
 /** Through the reader's pager when the text is longer than the screen. */

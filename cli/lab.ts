@@ -16,15 +16,13 @@
 
 import { parseArgs } from 'node:util'
 import { courseSteps, type Lab, readCatalog } from '#course/catalog.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
-import { placesInChapters } from '#course/lessons/record-file.ts'
 import { remindOfNotes } from '#course/passes/reminder.ts'
 import { hasPassed, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { jsonReport } from '#course/runner/reports/json-report.ts'
 import { runLastReportedTest, warnOfOtherDebuggers } from '#course/runner/session/chosen-tests.ts'
 import { importWarningLines } from '#course/runner/session/import-warnings.ts'
 import { runLabOnce } from '#course/runner/session/lab-session.ts'
-import { judgeAll, printOverview, printShortPath } from '#course/runner/session/overview.ts'
+import { judgeAll, type Offer, type OtherWork, printOverview, printShortPath } from '#course/runner/session/overview.ts'
 import { SMALL, select, selectByFile } from '#course/runner/session/selection.ts'
 import { watchLab } from '#course/runner/session/watch.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
@@ -33,6 +31,8 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { pageWidth } from '#terminal/layout.ts'
 import { createPaint, wantsColours } from '#terminal/paint.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { loadAddOns } from './launch/add-ons.ts'
+import { loadChapters } from './launch/chapters.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -69,8 +69,8 @@ export async function main(args: string[]): Promise<number> {
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.small && !step.encore)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
-    else if (word) await printShortPath(root, labs, outcomes, placesInChapters(root))
-    else await printOverview(root, labs, outcomes, placesInChapters(root), readChapters().length > 0)
+    else if (word) await printShortPath(root, labs, outcomes, (await loadChapters()).placesInChapters(root))
+    else await printOverview(root, labs, outcomes, await readOtherWork())
     if (!json) {
       const begun = outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab.name)
       warnOfImports(labs.filter(({ name }) => begun.includes(name)))
@@ -83,19 +83,39 @@ export async function main(args: string[]): Promise<number> {
   const steps = step ? [step] : courseSteps(lab)
   if (IS_DEBUGGED) warnOfOtherDebuggers()
   if (IS_DEBUGGED && words === undefined) await runLastReportedTest(root, lab)
-  if (watch) return exitCodeOf(await watchLab(root, lab, steps, words))
+  const findChapter = async () => (await loadChapters()).listChapters(root).find((each) => each.lab === lab.name)?.id
+  if (watch) return exitCodeOf(await watchLab({ root, lab, steps, words, findChapter }))
   let runner: LabRunner | undefined
   const prepare = async () => {
     runner = await createLabRunner([{ lab, steps }], { watchesLoops: true })
     return runner
   }
-  const lessonPlace = step?.small ? placesInChapters(root).get(step.id) : undefined
-  const outcomes = await runLabOnce(prepare, { root, lab, steps, words, print: !json, wantsDemo, lessonPlace })
+  const lessonPlace = step?.small ? (await loadChapters()).placesInChapters(root).get(step.id) : undefined
+  const outcomes = await runLabOnce(prepare, {
+    root,
+    lab,
+    steps,
+    words,
+    print: !json,
+    wantsDemo,
+    lessonPlace,
+    findChapter,
+  })
   const hasNoTest = words !== undefined && outcomes.length === 0
   if (json && !hasNoTest) printJson(jsonReport(outcomes))
   await runner?.close()
   if (hasNoTest) return 2
   return words !== undefined || outcomes.length === steps.length ? exitCodeOf(outcomes) : 1
+}
+
+async function readOtherWork(): Promise<OtherWork> {
+  const chapters = await loadChapters()
+  const offering = await loadAddOns<{ offer(): Offer }>('offer')
+  return {
+    places: chapters.placesInChapters(root),
+    hasLessons: chapters.listChapters(root).length > 0,
+    offers: offering.map(({ offer }) => offer()),
+  }
 }
 
 function exitCodeOf(outcomes: readonly StepOutcome[]): number {

@@ -9,19 +9,15 @@
  */
 
 import { readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { readCatalog, type Step } from '#course/catalog.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
-import { RECORD_FILE } from '#course/lessons/record.ts'
-import { forgetChapter, hasBegunChapter } from '#course/lessons/record-file.ts'
 import { closeHints } from '#course/runner/hints/opened-hints.ts'
 import { addedNames } from '#course/runner/parts/judged-code.ts'
 import { readForTrial } from '#course/runner/parts/solution-files.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { mixParts } from '#course/stubs/mix-parts.ts'
 import {
-  backupFolder,
   compareStubs,
   generateStubTree,
   keepCopies,
@@ -33,6 +29,7 @@ import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { loadChapters } from './launch/chapters.ts'
 import { copyInto } from './shell/user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {
@@ -43,7 +40,8 @@ export async function main(args: string[]): Promise<number> {
         'step or one chapter, as in: npm run reset 3.2',
     )
   }
-  const chapters = readChapters(root)
+  const lessons = await loadChapters()
+  const chapters = lessons.listChapters(root)
   const word = chapters.find(({ id }) => id === positionals[0])?.step ?? positionals[0]
   const { lab, step } = selectLab(readCatalog(), word, 'reset')
   const chapter = chapters.find((each) => each.step === step?.id)
@@ -59,8 +57,8 @@ export async function main(args: string[]): Promise<number> {
     root,
     steps.map(({ id }) => id),
   )
-  const hadLessons = chapter !== undefined && hasBegunChapter(root, chapter)
-  if (!hadLessons && !hadHints && edited.length === 0 && !state.outdated.some(isReset)) {
+  const aboutRecord = chapter && lessons.resetChapter(root, chapter.id)
+  if (!aboutRecord && !hadHints && edited.length === 0 && !state.outdated.some(isReset)) {
     console.log(`Nothing to reset: you have not changed ${step ? `step ${step.id}` : `lab ${lab.number}`}.`)
     return 0
   }
@@ -69,12 +67,7 @@ export async function main(args: string[]): Promise<number> {
     console.log(`Your version of ${edited.length === 1 ? edited[0] : `${edited.length} files`} is saved\nin ${folder}/`)
     console.log(`To get it back: ${copyInto(folder, `labs/${lab.name}/src`)}`)
   }
-  if (hadLessons) {
-    const copy = `${backupFolder(root, 'record', new Date())}/${basename(RECORD_FILE)}`
-    writeFiles(root, [[copy, readFileSync(join(root, RECORD_FILE))]])
-    forgetChapter(root, chapter)
-    console.log(`Your record of the lessons is saved. To get it back: npm run import ${copy}`)
-  }
+  if (aboutRecord) console.log(aboutRecord)
   writeStubs(
     root,
     tree,
@@ -85,7 +78,7 @@ export async function main(args: string[]): Promise<number> {
     [...shared].map(([path, text]) => [path, fromEditable(text)]),
   )
   const name = step ? `Step ${step.id} (${step.title})` : `Lab ${lab.number} (${lab.title})`
-  const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? lab.number}`
+  const start = aboutRecord ? `lesson ${chapter.id}` : `lab ${step?.id ?? lab.number}`
   console.log(`${name} is reset. Start with: npm run ${start}`)
   return 0
 }

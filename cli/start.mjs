@@ -1,7 +1,7 @@
 /**
  * The one entry of every npm script. Plain JavaScript without dependencies, because it runs before they are installed.
  *
- * It checks Node, installs what is missing, and hands over to the command's own file beside it.
+ * It checks Node, installs what is missing, and hands over to the command's own file.
  */
 
 import { spawn } from 'node:child_process'
@@ -12,11 +12,11 @@ import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { handOverCaches } from '#kit/system/hand-over.mjs'
 import { isScreen } from '#kit/system/screen.mjs'
-import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
 import { TO_LAB } from '#loading/ways-in.mjs'
 import { installPackages } from './install/install-packages.mjs'
+import { COMMANDS, FOR_MAINTAINERS } from './launch/command-list.mjs'
 import { helpOf, listCommands } from './launch/help.mjs'
 import { problemOfNode } from './launch/node-version.mjs'
 import { describeStepNumber, describeUnknownFlag } from './launch/test-flags.mjs'
@@ -27,46 +27,7 @@ import { isWindowsShell, setVariable } from './shell/user-shell.mjs'
 const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '..')
 
-/**
- * `vitest`: the command runs tests in this process. `cluster`: it may need a process of its own, which imports the
- * labs that `--mine` asks for. `bare`: it is plain JavaScript that needs no packages.
- * @type {Record<string, 'plain' | 'vitest' | 'cluster' | 'bare'>}
- */
-const commands = {
-  up: 'cluster',
-  cluster: 'cluster',
-  dashboard: 'plain',
-  etcd: 'cluster',
-  test: 'vitest',
-  lesson: 'plain',
-  finale: 'vitest',
-  lab: 'vitest',
-  hint: 'plain',
-  incident: 'plain',
-  reset: 'plain',
-  import: 'plain',
-  update: 'bare',
-  solution: 'plain',
-  guide: 'plain',
-  site: 'plain',
-  doctor: 'plain',
-  checker: 'plain',
-  edition: 'plain',
-  new: 'plain',
-  bench: 'cluster',
-  soak: 'cluster',
-  compat: 'cluster',
-  stubs: 'plain',
-  checkpoints: 'plain',
-  trace: 'plain',
-  mutants: 'vitest',
-  red: 'vitest',
-  green: 'vitest',
-}
-
-/** People wait for these every day. Others run some TypeScript by its path, or the learner's. */
-const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'solution', 'guide', 'site', 'checker']
-/** Of `cluster`: the other subcommands do run such TypeScript. */
+/** Of `cluster`: the other subcommands run some TypeScript by its path, or the learner's. */
 const COMPILED_SUBCOMMANDS = [
   'down',
   'clean',
@@ -82,8 +43,6 @@ const COMPILED_SUBCOMMANDS = [
 ]
 /** These subcommands of `cluster` may run until a signal ends them. */
 const UNTIL_CTRL_C = ['logs', 'open']
-/** They need labs to work on, which the installed package does not have. */
-const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 
@@ -99,25 +58,28 @@ const renamesCommands = isPackage || isWindowsShell()
 if (renamesCommands) await import('./shell/name-commands.mjs')
 checkNode()
 if (['', 'help', '--help', '-h'].includes(command)) {
-  const hasWaysIn = !isPackage && existsSync(join(root, 'labs', TO_LAB.folder, 'lab.yaml'))
+  const hasLab = existsSync(join(root, 'labs', TO_LAB.folder, 'lab.yaml'))
+  const hasWaysIn = !isPackage && hasLab && presentCommands().includes('lesson')
   console.log(listCommands(presentCommands(), isPackage, hasWaysIn))
   process.exit(0)
 }
-const kind = commands[command]
-if (!kind) {
+const chosen = COMMANDS.find(({ name }) => name === command)
+if (!chosen) {
   console.error(`There is no command "${command}". Commands are ${presentCommands().join(', ')}.`)
   process.exit(2)
 }
-if (!existsSync(fileOf(command))) {
+const { kind, isCompiled: isDaily = false, needsLabs: isForLearners = false } = chosen
+const file = join(root, chosen.file)
+if (!existsSync(file)) {
   console.error(`"${command}" is not part of this edition of the kit. It has ${presentCommands().join(', ')}.`)
   process.exit(2)
 }
 endWithReader()
 if (wantsHelp()) {
-  console.log(helpOf(fileOf(command)))
+  console.log(helpOf(file))
   process.exit(0)
 }
-if (isPackage && (FOR_LEARNERS.includes(command) || learnersLabs())) {
+if (isPackage && (isForLearners || learnersLabs())) {
   console.error('This folder has no labs to work on. Create a workshop: brain-and-muscle new my-workshop')
   process.exit(2)
 }
@@ -156,21 +118,13 @@ async function compiledFile() {
   // The components of these two commands are bundled with the learner's labs. Only a scheduler's configuration is checked with them here.
   const needsLabs = !['up', 'etcd'].includes(command) || args.some((arg) => arg.startsWith('--scheduler-config'))
   const wantsSources = (learnersLabs() && needsLabs) || process.env.DEBUG || args.includes('--in-process')
-  const isCompiled =
-    COMPILED.includes(command) || (command === 'cluster' && COMPILED_SUBCOMMANDS.includes(args[0] ?? ''))
-  return isCompiled && !isPackage && !wantsSources ? compileCommand(root, fileOf(command)) : undefined
+  const isCompiled = isDaily || (command === 'cluster' && COMPILED_SUBCOMMANDS.includes(args[0] ?? ''))
+  return isCompiled && !isPackage && !wantsSources ? compileCommand(root, file) : undefined
 }
 
-/**
- * An edition for the classroom has fewer commands.
- * @param {string} name
- */
-function fileOf(name) {
-  return join(here, `${name}.${commands[name] === 'bare' ? 'mjs' : 'ts'}`)
-}
-
+/** An edition for the classroom has fewer commands. */
 function presentCommands() {
-  return Object.keys(commands).filter((name) => existsSync(fileOf(name)))
+  return COMMANDS.filter((each) => existsSync(join(root, each.file))).map(({ name }) => name)
 }
 
 function checkNode() {
@@ -186,7 +140,7 @@ function checkKeptFlags() {
     console.error('npm has kept --dry-run for itself, and this command has no dry run. Nothing has changed.')
     process.exit(2)
   }
-  const kept = keptFlags(command, helpOf(fileOf(command)))
+  const kept = keptFlags(command, helpOf(file))
   if (kept.length === 0) return
   console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
   if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd instead of npm.')
@@ -220,7 +174,7 @@ function endWithReader() {
 }
 
 async function runBare() {
-  const { main } = await import(pathToFileURL(join(here, `${command}.mjs`)).href)
+  const { main } = await import(pathToFileURL(file).href)
   process.exitCode = main(args)
 }
 
@@ -232,8 +186,8 @@ async function runHere() {
   // First, because the hook would make the loading of Vitest's many modules slower.
   if (!compiled && kind === 'vitest') await import('vitest/node')
   if (!compiled) await registerHook()
-  process.argv = [process.argv[0] ?? 'node', fileOf(command), ...args]
-  const { main } = await import(pathToFileURL(compiled ?? fileOf(command)).href)
+  process.argv = [process.argv[0] ?? 'node', file, ...args]
+  const { main } = await import(pathToFileURL(compiled ?? file).href)
   try {
     process.exitCode = await main(args)
   } catch (error) {
@@ -263,7 +217,7 @@ function messageOf(error) {
  */
 function explain(error) {
   if (error.name === 'UsageError') return error.message
-  return `${error.message.split('. ')[0]}.\n\n${helpOf(fileOf(command))}`
+  return `${error.message.split('. ')[0]}.\n\n${helpOf(file)}`
 }
 
 /** @param {unknown} error @returns {error is Error} */
@@ -287,14 +241,10 @@ function runInOwnProcess(compiled) {
   const mine = learnersLabs()
   const hooks = compiled ? [] : [import.meta.resolve('#loading/register.mjs')]
   if (renamesCommands) hooks.push(pathToFileURL(join(here, 'shell', 'name-commands.mjs')).href)
-  const child = spawn(
-    process.execPath,
-    [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? fileOf(command), ...args],
-    {
-      stdio: 'inherit',
-      env: { ...process.env, LAB_MINE: mine },
-    },
-  )
+  const child = spawn(process.execPath, [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? file, ...args], {
+    stdio: 'inherit',
+    env: { ...process.env, LAB_MINE: mine },
+  })
   // The terminal sends Ctrl-C to the child as well: wait until it has cleaned up.
   process.on('SIGINT', () => {})
   // A signal to this process alone must stop a cluster, too. SIGTERM never counts as a second Ctrl-C there.

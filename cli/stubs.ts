@@ -11,7 +11,7 @@
  */
 
 import { parseArgs } from 'node:util'
-import { outdatedTexts } from '#authoring/gate/generated-texts.ts'
+import { type AddedText, outdatedTexts } from '#authoring/gate/generated-texts.ts'
 import { readCourse } from '#authoring/gate/read-course.ts'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { runStubs, type StubsRequest } from '#course/stubs/command.ts'
@@ -20,6 +20,7 @@ import { recordingFile } from '#course/switches/blocks.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { loadAddOns } from './launch/add-ons.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -61,7 +62,8 @@ async function recordChapters(wanted: string): Promise<void> {
 
 /** Generates all texts before it writes the first file. Returns the lines to print, and whether all is well. */
 export async function generateAll(root: string, request: StubsRequest): Promise<{ ok: boolean; lines: string[] }> {
-  const texts = await outdatedTexts(readCourse(root), { labs: request.labs, withFigures: true })
+  const added = await loadAddOns<AddedText>('generatedText')
+  const texts = await outdatedTexts(readCourse(root), { labs: request.labs, withFigures: true, added })
   const stubs = runStubs(root, request)
   if (!request.check) writeFiles(root, texts)
   const lines = [...texts.keys()].map((path) => (request.check ? `outdated: ${path}` : `${path}: brought up to date`))

@@ -15,14 +15,14 @@ const settings = readSettings('settings.json')
 it.each([
   'solutions/03-scheduler/queue.ts',
   'authoring/mutants/03-scheduler.yaml',
-  'authoring/puzzles/3.3.yaml',
+  'extras/site/authoring/puzzles/3.3.yaml',
   'labs/03-scheduler/lab.yaml',
-  'labs/03-scheduler/lessons/scheduler/01-bind.diff',
-  'labs/03-scheduler/lessons/scheduler/01-bind.md',
-  'kit/incidents/monday/manifest.ts',
-  'kit/incidents/workloads/pending-pods/incident.ts',
+  'extras/lessons/chapters/scheduler/01-bind.diff',
+  'extras/lessons/chapters/scheduler/01-bind.md',
+  'extras/incidents/monday/manifest.ts',
+  'extras/incidents/workloads/pending-pods/incident.ts',
   'kit/examples/shop/shop.yaml',
-  'kit/pages/saved-work/released-7865fecc.fixture.json',
+  'extras/site/saved-work/released-7865fecc.fixture.json',
 ])('search leaves out the answers in %s', (path) => {
   const patterns = Object.keys(settings['search.exclude']).flatMap((pattern) => [pattern, `${pattern}/**`])
   expect(readFileSync(join(root, path), 'utf8')).not.toBe('')

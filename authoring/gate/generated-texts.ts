@@ -20,11 +20,18 @@ import { fillReadme } from './readme.ts'
 import { fillHours, fillSizes } from './step-hours.ts'
 import { fillTeachingPage } from './teaching-page.ts'
 
+/** A page into which an add-on fills something. */
+export interface AddedText {
+  readonly path: string
+  fill(page: string, course: Course): string
+}
+
 interface TextsRequest {
   /** The numbers of the labs whose guides get their code and figures. Empty means all guides. */
   readonly labs: readonly number[]
   /** Playing the figures takes most of the time. */
   readonly withFigures: boolean
+  readonly added?: readonly AddedText[]
 }
 
 /** Returns the new text of each outdated file, by path. It writes nothing. */
@@ -57,9 +64,10 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
   }
   const routes = readRoutes(root, labs)
   for (const page of guidesOf(course, [])) drafts.fill(page, (text) => withPathLinks(text, page, routes))
-  for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
+  for (const path of ['docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }
+  for (const { path, fill } of request.added ?? []) drafts.fill(path, (page) => fill(page, { ...course, labs }))
   drafts.fill('docs/labs.md', (page) => fillCoreOrder(page, labs))
   drafts.fill('CHANGELOG.md', (changelog) => fillChangelog(changelog, labs))
   drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))

@@ -14,10 +14,10 @@ import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
-import { readBook } from '#pages/book/book.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
-import { MAX_COLUMNS, renderDiagram } from '#pages/markdown/diagram.ts'
-import { readGuidePages } from '#pages/markdown/guide-pages.ts'
+import { readBook } from '#pages/guides/book.ts'
+import { MAX_COLUMNS, renderDiagram } from '#pages/guides/diagram.ts'
+import { readGuidePages } from '#pages/guides/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
 import { fillReadme } from './readme.ts'
@@ -79,7 +79,7 @@ describe('the other pages', () => {
     ...labs.flatMap(({ name }) => chapterFilesOf(root, name)),
     'kit/README.md',
     'kit/loading/README.md',
-    'kit/course/lessons/README.md',
+    'extras/lessons/README.md',
     'kit/simulation/README.md',
     'tests/README.md',
     'tests/recordings/upstream/README.md',

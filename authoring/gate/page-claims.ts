@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gitHubAnchorOf, type Lab } from '#course/catalog.ts'
-import { RECORD_FILE } from '#course/lessons/record.ts'
+import { RECORD_FILE } from '#lessons/engine/record.ts'
 import { LAB_OF } from '#loading/lab-of.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { gitHubAnchorOf, readCatalog } from '#course/catalog.ts'
 import { readPage } from '#course/guides/guide-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { readBook } from '#pages/book/book.ts'
-import { addressOfQuote } from '#pages/book/quoted-links.ts'
-import { readGuidePages } from '#pages/markdown/guide-pages.ts'
+import { readBook } from '#pages/guides/book.ts'
+import { readGuidePages } from '#pages/guides/guide-pages.ts'
+import { addressOfQuote } from '#pages/guides/quoted-links.ts'
 
 const { stops, extensions, appendices } = readBook(root, readCatalog(), readGuidePages(root))
 

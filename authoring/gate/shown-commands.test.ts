@@ -39,10 +39,10 @@ const END_OF_COMMAND = /`|'(?=[,\])]|$)| {2,}| #|;|&&|\||─/
 const NOT_SHOWN = /^(kit\/incidents|tests)\/.*\.ts$|\.test\.ts$/
 /** A button types its command into a page's terminal, or the finale tells which generated pod it has deleted. */
 const ECHOES = [
-  'kit/pages/cluster/actions.ts',
-  'kit/pages/cluster/page/tour-cards.ts',
-  'kit/pages/editor/situations.ts',
-  'kit/pages/home/page/living-cluster.ts',
+  'extras/site/cluster/actions.ts',
+  'extras/site/cluster/page/tour-cards.ts',
+  'extras/site/editor/situations.ts',
+  'extras/site/home/page/living-cluster.ts',
   'cli/finale/experiments.ts',
 ]
 

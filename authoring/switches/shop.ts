@@ -1,6 +1,6 @@
 /** The shop that the stories share: its manifest, its program, and the words for what its customers notice. */
 import type { Outline } from '#course/switches/recording.ts'
-import { type AppOptions, app } from '#incidents/parts/app.ts'
+import { type AppOptions, app } from '#shop/app.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { shopImage } from '../../kit/examples/shop/releases.ts'
 import type { Stage, Totals } from './stage.ts'

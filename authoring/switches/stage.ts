@@ -1,7 +1,7 @@
 /** One run of a story: a simulated cluster with our components, and the record of what happens in it. */
 import { manifestWith } from '#course/switches/manifest.ts'
 import { inColumns, type Period, type Setting, type Situation, sum } from '#course/switches/recording.ts'
-import { Traffic } from '#incidents/traffic.ts'
+import { Traffic } from '#shop/traffic.ts'
 import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'

@@ -5,7 +5,7 @@
  * some functions of a step, only those count.
  */
 import type { Lab } from '#course/catalog.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
+import { readChapters } from '#lessons/engine/read-chapters.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import { isIncident } from '../shared/incident-steps.ts'
 import type { JudgedPart, StepGrade } from '../shared/results.ts'

@@ -1,7 +1,7 @@
 /** The record of lessons in a submission. Students can write anything into it, so it never gives points. */
 import { lstatSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { type LessonRecords, mergeRecords, parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { type LessonRecords, mergeRecords, parseName, parseRecord, RECORD_FILE } from '#lessons/engine/record.ts'
 import { readRegularFile } from './take-in.ts'
 
 export const RECORD_NAME = basename(RECORD_FILE)

@@ -6,8 +6,8 @@
  */
 import { writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
 import type { TestOutcome } from '#course/runner/outcomes/outcome.ts'
+import type { Chapter, Lesson } from '#lessons/engine/lesson.ts'
 
 /** Whether a scene passes, by its title. */
 export type SceneResults = ReadonlyMap<string, boolean>
@@ -44,7 +44,7 @@ export async function highestLesson(
 
 /** Writes a test for each of these scenes into a pristine tree. Returns the file's path from the lab's folder. */
 export function writeSceneTests(root: string, { id, lab, file }: Chapter, titles: readonly string[]): string {
-  const text = `import { findScene } from '#course/lessons/play-lesson.ts'
+  const text = `import { findScene } from '#lessons/engine/play-lesson.ts'
 import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { program } from '../lessons/${id}/chapter.ts'
 import * as own from '../src/${basename(file)}'

@@ -10,8 +10,6 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
-import type { Chapter } from '#course/lessons/lesson.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
 import { hasPassed, type StepOutcome, type StepRun, wasNotRun } from '#course/runner/outcomes/outcome.ts'
 import {
   isEntangled,
@@ -27,6 +25,8 @@ import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts
 import { reachVerdicts, type Verdict } from '#course/runner/verdict/verdict.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
+import type { Chapter } from '#lessons/engine/lesson.ts'
+import { readChapters } from '#lessons/engine/read-chapters.ts'
 import type { GradeStatus, JudgedStep, LessonProgress } from '../shared/results.ts'
 import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'

@@ -1,7 +1,7 @@
 /** The part of the class page that shows in which lessons people get stuck: a table for each chapter that is begun. */
 
-import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
-import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#course/lessons/record.ts'
+import type { Chapter, Lesson } from '#lessons/engine/lesson.ts'
+import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#lessons/engine/record.ts'
 import { hasNotWritten } from '../intake/lesson-history.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { escapeMarkup } from './plain-text.ts'

@@ -1,6 +1,6 @@
 /**
  * Hand-ins of incidents go the way of all submissions. The command runs as it does for an instructor. Only the replay
- * is a stand-in, which takes a patch for a repair: `checker/incidents/replay.test.ts` has real ones.
+ * is a stand-in, which takes a patch for a repair: `extras/incidents/grading/replay.test.ts` has real ones.
  *
  * @module-tag slow
  */
@@ -9,11 +9,11 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readSolution } from '#incidents/components/read-bug.ts'
+import type { Grader } from '#incidents/grading/grade-hand-in.ts'
+import { listCommands } from '#incidents/grading/list-commands.ts'
 import { parseHandIn, seedOf } from '#incidents/hand-in.ts'
 import { kitVersion } from '#incidents/kit-version.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import type { Grader } from '../../checker/incidents/grade-hand-in.ts'
-import { listCommands } from '../../checker/incidents/list-commands.ts'
 import { readTable } from '../../checker/intake/spreadsheet.ts'
 import { zipOf } from '../../checker/intake/zip-of.ts'
 import { main } from '../checker.ts'

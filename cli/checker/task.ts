@@ -4,6 +4,7 @@ import { relative, resolve } from 'node:path'
 import { courseSteps, type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
+import type { Grader } from '#incidents/grading/grade-hand-in.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { UsageError, wholeNumber } from '#terminal/usage-error.ts'
 import type { Setup } from '../../checker/grade/history.ts'
@@ -11,7 +12,6 @@ import { onlySteps } from '../../checker/grade/merge.ts'
 import { readDecisions } from '../../checker/grade/read-decisions.ts'
 import { findReused, type Reuse } from '../../checker/grade/reused-decisions.ts'
 import { withStarBonus } from '../../checker/grade/star-steps.ts'
-import type { Grader } from '../../checker/incidents/grade-hand-in.ts'
 import { type Roster, readRoster } from '../../checker/intake/roster.ts'
 import { isHidden, visibleIdOf, withHiddenTests } from '../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../checker/report/answers.ts'
@@ -174,7 +174,7 @@ async function assignIncidents(values: Flags, grader: Grader | undefined) {
   if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
   const missing = values.submissions.find((path) => !existsSync(path))
   if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
-  const assignment = await import('../../checker/incidents/assignment.ts')
+  const assignment = await import('#incidents/grading/assignment.ts')
   return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)
 }
 

@@ -1,8 +1,8 @@
 /** All that the checker writes into the folder of `--out` after a run. */
 
 import { resolve } from 'node:path'
-import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { readChapters } from '#lessons/engine/read-chapters.ts'
 import { finalGrade } from '../../checker/grade/final-grade.ts'
 import { type History, writeHistory } from '../../checker/grade/history.ts'
 import type { gradeAll, RunOptions } from '../../checker/grade/run.ts'

@@ -6,16 +6,16 @@ import { join, posix } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { courseSteps, parseLab, readCatalog, stepPagesOf } from '#course/catalog.ts'
-import { lastDiffFile, readCheckpoints } from '#course/lessons/checkpoints.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
-import { RECORD_FILE } from '#course/lessons/record.ts'
 import { PACKED_PARTS, readForTrial } from '#course/runner/parts/solution-files.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { parseYaml } from '#kit/yaml.ts'
-import { codeBlock } from '#pages/markdown/code-block.ts'
+import { lastDiffFile, readCheckpoints } from '#lessons/engine/checkpoints.ts'
+import { readChapters } from '#lessons/engine/read-chapters.ts'
+import { RECORD_FILE } from '#lessons/engine/record.ts'
+import { codeBlock } from '#site/markdown/code-block.ts'
 import { describeWith } from '#testing/tools.ts'
 import { type EditionFiles, editionFiles, publicTests } from './edition-files.ts'
 import { withoutUnansweredQuestions } from './guide-files.ts'
@@ -39,9 +39,9 @@ describe('the kit for a class', () => {
     const findAnswers = createAnswerSearch(root)
     const known = [
       'solutions/03-scheduler/queue.ts',
-      'kit/pages/saved-work/released-7865fecc.fixture.json',
-      'kit/incidents/hand-in-df213787.fixture.json',
-      'kit/incidents/workloads/pending-pods/incident.ts',
+      'extras/site/saved-work/released-7865fecc.fixture.json',
+      'extras/incidents/hand-in-df213787.fixture.json',
+      'extras/incidents/workloads/pending-pods/incident.ts',
     ].map((path) => [path, readFileSync(join(root, path))] as const)
     expect(findAnswers(known), 'the search finds what it is for').toHaveLength(known.length)
     const highlighted = Buffer.from(codeBlock(String(known[0]![1]), 'ts'))
@@ -299,7 +299,7 @@ describe('a kit for a class that is written again', () => {
   })
 
   it('takes checkpoints back that an earlier version had', () => {
-    const checkpoint = 'labs/03-scheduler/lessons/scheduler/01-bind.diff'
+    const checkpoint = 'extras/lessons/chapters/scheduler/01-bind.diff'
     writeEdition(folder, edition('1', ['pop']).set(checkpoint, '+bind()'), new Map())
     writeEdition(folder, edition('1', ['pop']), new Map())
     expect(existsSync(join(folder, checkpoint))).toBe(false)
@@ -350,7 +350,7 @@ describe('a kit for a class that is written again', () => {
     ['labs/03-scheduler/src/queue.ts', true],
     ['labs/03-scheduler/tests', true],
     ['labs/03-scheduler/tests/queue-1.test.ts', false],
-    ['labs/03-scheduler/lessons', false],
+    ['extras/lessons/chapters', false],
     ['labs/03-scheduler/README.md', false],
   ])('brings back %s only if the edition needs it to run: %s', (path, isNeeded) => {
     const classroom = join(folder, 'classroom')

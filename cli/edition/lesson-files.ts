@@ -4,11 +4,12 @@
  */
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '#course/lessons/checkpoints.ts'
-import type { Chapter } from '#course/lessons/lesson.ts'
-import { GIVEN_FILE, readChapterCode } from '#course/lessons/read-chapter-code.ts'
-import { folderOf, lessonFiles } from '#course/lessons/read-chapters.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
+import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '#lessons/engine/checkpoints.ts'
+import type { Chapter } from '#lessons/engine/lesson.ts'
+import { folderOf } from '#lessons/engine/lesson.ts'
+import { GIVEN_FILE, readChapterCode } from '#lessons/engine/read-chapter-code.ts'
+import { lessonFiles } from '#lessons/engine/read-chapters.ts'
 
 /** A Markdown link to a file: its text, and its path without the anchor. */
 const LINK = /\[([^[\]]*)\]\(((?!\w+:)[^)#\s]+)[^)]*\)/g

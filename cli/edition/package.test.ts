@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { packedFiles } from '#authoring/gate/packed-files.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { FOR_MAINTAINERS } from '#loading/command-list.mjs'
+import { FOR_MAINTAINERS } from '../launch/command-list.mjs'
 import { createImportGraph } from './import-graph.ts'
 import { workshopFiles } from './workshop-files.ts'
 

@@ -4,14 +4,14 @@
  */
 import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
-import { readCheckpoints } from '#course/lessons/checkpoints.ts'
-import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
-import { readChapters } from '#course/lessons/read-chapters.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import { generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
+import { readCheckpoints } from '#lessons/engine/checkpoints.ts'
+import { readChapterCode } from '#lessons/engine/read-chapter-code.ts'
+import { readChapters } from '#lessons/engine/read-chapters.ts'
 
 /** Shorter lines, and a few longer ones, say the same in given code, in tests and in solutions. */
 const TELLING_LENGTH = 30
@@ -32,7 +32,7 @@ export function createAnswerSearch(root: string): (files: Files) => string[] {
     readCheckpoints(root, chapter)[0]!,
     unescaped(JSON.stringify(readChapterCode(root, chapter).given)),
   ])
-  const incidents = [...readFiles(join(root, 'kit/incidents'))].filter(([path]) => path.endsWith('/incident.ts'))
+  const incidents = [...readFiles(join(root, 'extras/incidents'))].filter(([path]) => path.endsWith('/incident.ts'))
   const given = new Set([...stubs, ...ofLessons].flatMap(linesOf))
   const lines = new Set(
     [...solutions, ...incidents].flatMap(([, text]) => linesOf(text)).filter((line) => !given.has(line)),

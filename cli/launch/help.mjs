@@ -1,7 +1,7 @@
 /** The list of all commands, and the help of one. Plain JavaScript, because start.mjs needs it. */
 import { readFileSync } from 'node:fs'
-import { SUMMARIES } from '#loading/command-list.mjs'
 import { WAYS_IN } from '#loading/ways-in.mjs'
+import { COMMANDS } from './command-list.mjs'
 
 /**
  * @param {readonly string[]} present an edition for the classroom has fewer commands
@@ -17,10 +17,10 @@ export function listCommands(present, isPackage, hasWaysIn) {
   // A clone is a folder to work on already.
   const listed = present.filter((name) => isPackage || name !== 'new')
   const width = Math.max(...listed.map((name) => typed(name).length))
-  const groups = Object.entries(SUMMARIES).flatMap(([reader, summaries]) => {
-    const lines = Object.entries(summaries)
-      .filter(([name]) => listed.includes(name))
-      .map(([name, summary]) => `  ${typed(name).padEnd(width)}  ${summary}`)
+  const readers = new Set(COMMANDS.map(({ reader }) => reader))
+  const groups = [...readers].flatMap((reader) => {
+    const commands = COMMANDS.filter((command) => command.reader === reader && listed.includes(command.name))
+    const lines = commands.map(({ name, summary }) => `  ${typed(name).padEnd(width)}  ${summary}`)
     return lines.length > 0 ? [[reader, ...lines].join('\n')] : []
   })
   const waysIn = hasWaysIn ? [WAYS_IN.join('\n')] : []

@@ -6,20 +6,11 @@ import { UsageError } from '#terminal/usage-error.ts'
 
 /** A file belongs to the part that names the longest beginning of its path. */
 export const FOLDERS_OF_PART = {
-  course: [
-    'authoring/',
-    'kit/course/',
-    'kit/incidents/',
-    'kit/shop/',
-    'tests/guides/',
-    'tests/lessons/',
-    'tests/shop/',
-    'tests/small/',
-  ],
-  components: ['labs/', 'tests/', 'kit/core/', 'kit/simulation/', 'kit/simulators/'],
+  course: ['authoring/', 'kit/course/', 'tests/guides/', 'tests/small/'],
+  components: ['labs/', 'tests/', 'kit/core/', 'kit/simulation/', 'kit/simulators/', 'kit/shop/'],
   commands: ['cli/', 'kit/loading/', 'kit/terminal/', 'kit/testing/', 'tests/commands/'],
   cluster: ['kit/cluster/', 'cli/cluster/', 'cli/finale/', 'cli/own-code/', 'cli/up/'],
-  pages: ['kit/pages/'],
+  pages: ['kit/pages/', 'extras/'],
   checker: ['checker/', 'cli/checker/'],
 } as const satisfies Record<string, readonly string[]>
 

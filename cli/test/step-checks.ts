@@ -25,7 +25,7 @@ export function ownTestsOf(lab: Lab, step: Step): StepCheck {
 
 export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
   const { id } = step
-  const puzzle = `authoring/puzzles/${id}.yaml`
+  const puzzle = `extras/site/authoring/puzzles/${id}.yaml`
   const checks: StepCheck[] = [
     {
       claim: 'The stubs and guides are current, and the mutants are well formed',

@@ -9,6 +9,9 @@ import { ensureCurrent } from './cache.mjs'
 import { ownPlaces } from './plugins/own-places.mjs'
 import { smallDockerClient } from './plugins/small-docker-client.mjs'
 
+/** Whether this code runs as a part of a compiled command. The bundler puts a value in the place of the variable. */
+export const IS_COMPILED = process.env.IS_COMPILED_COMMAND === 'true'
+
 const KEPT_MS = 24 * 60 * 60 * 1000
 /**
  * Packages that consist of many small files, and use no other file of their own. Node takes a second to load them one
@@ -54,6 +57,7 @@ async function compile(root, source, folder) {
     // What a command imports only in some cases.
     splitting: true,
     chunkNames: `${basename(source, '.ts')}/[name]-[hash]`,
+    define: { 'process.env.IS_COMPILED_COMMAND': '"true"' },
     banner: { js: REQUIRE },
     // All components' code, for a cluster in one process. Debuggers want its sources, so it is not compiled.
     external: ['./in-process.ts'],

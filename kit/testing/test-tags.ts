@@ -37,7 +37,7 @@ export interface TestFile {
 }
 
 /** The folders with the kit's own tests. An edition, a package or a workshop lacks some of them. */
-const TEST_FOLDERS: readonly string[] = ['authoring', 'checker', 'cli', 'kit', 'tests']
+const TEST_FOLDERS: readonly string[] = ['authoring', 'checker', 'cli', 'extras', 'kit', 'tests']
 
 const ONLY_FOR_SLOW_FILES: readonly Tag[] = ['browser', 'network', 'not-sampled']
 

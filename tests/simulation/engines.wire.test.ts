@@ -31,7 +31,7 @@ beforeAll(async () => {
   inNode = await run(manifests)
   const collector = createCollector(root, await computedModules(root))
   const modules = await collector.modulesOf([FIXED_RUN, LATE_REJECTION, 'kit/pages/linker/node/globals.ts'])
-  const worker = await bundle({ runsIn: 'page', entryPoints: [join(root, 'kit/pages/workers/page/worker.ts')] })
+  const worker = await bundle({ runsIn: 'page', entryPoints: [join(root, 'extras/site/workers/page/worker.ts')] })
   const unpackedChunk = JSON.stringify(Object.fromEntries(modules))
   const script = `const chunk = ${JSON.stringify(unpackedChunk)}
     function startProgram(program, input) {

@@ -1,16 +1,25 @@
 /** A copy of the kit as a new learner may have it: its path has a space and an accent, and every folder has junk. */
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { extname, join, relative } from 'node:path'
-import { RECORD_FILE } from '#course/lessons/record.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 
-const COPIED = ['kit', 'labs', 'solutions', 'checker', 'cli', 'package.json', 'package-lock.json', 'tsconfig.json']
+const COPIED = [
+  'kit',
+  'labs',
+  'solutions',
+  'checker',
+  'cli',
+  'extras',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+]
 /** No command of a learner needs these, and to copy a file is slow on some systems. */
-const LEFT_OUT = /^(kit|checker|cli)\/.*\.test\.ts$/
+const LEFT_OUT = /^(kit|checker|cli|extras)\/.*\.test\.ts$/
 /** npm's record of the installed packages. Without it, the first command would install them again. */
 const INSTALLED = 'node_modules/.package-lock.json'
 /** A Mac writes the accent as a character of its own. */
@@ -24,7 +33,7 @@ export function createLearnersCopy(): string {
   for (const path of [...COPIED, INSTALLED].filter((each) => !existsSync(join(root, each)))) {
     cpSync(join(repositoryRoot, path), join(root, path), { recursive: true, filter })
   }
-  rmSync(join(root, RECORD_FILE), { force: true })
+  rmSync(join(root, 'labs/lesson-record.json'), { force: true })
   writeFiles(join(root, 'labs/03-scheduler/src'), generateStubTree(root, '03-scheduler').files)
   leaveJunkFiles(root)
   return root

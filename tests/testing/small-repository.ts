@@ -22,6 +22,7 @@ const COPIED = [
   'checker',
   'cli',
   'authoring',
+  'extras',
   'package.json',
   'package-lock.json',
   'tsconfig.json',

@@ -1,8 +1,8 @@
 /** The runs of `labs/running/autoscaling.md`. The chapter tells its reader the numbers that are assumed here. */
 import { sum } from '#course/switches/recording.ts'
-import { CAPACITY, SharedLoad } from '#incidents/parts/shared-load.ts'
 import type { HorizontalPodAutoscaler } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { CAPACITY, SharedLoad } from '#shop/shared-load.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import type { Write } from '#simulation/journal.ts'
 import { shopImage } from '../../../kit/examples/shop/releases.ts'

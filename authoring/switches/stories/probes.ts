@@ -1,8 +1,8 @@
 /** The runs of `labs/running/probes.md`. The chapter tells its reader the numbers that are assumed here. */
 import { isReady } from '#controllers/given/pods.ts'
 import { type Switch, sum, type Verdict } from '#course/switches/recording.ts'
-import type { AppOptions } from '#incidents/parts/app.ts'
 import { counted } from '#kit/counted.ts'
+import type { AppOptions } from '#shop/app.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { shopImage } from '../../../kit/examples/shop/releases.ts'
 import { backsOff, becomesReady, fromEvent, fromPod, killsAfterGracePeriod } from '../decisions.ts'

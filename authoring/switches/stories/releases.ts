@@ -1,7 +1,7 @@
 /** The runs of `labs/running/releases.md`. The chapter tells its reader the numbers that are assumed here. */
 import type { Verdict } from '#course/switches/recording.ts'
-import type { AppOptions } from '#incidents/parts/app.ts'
 import type { Pod } from '#kit/api/objects.ts'
+import type { AppOptions } from '#shop/app.ts'
 import { shopImage } from '../../../kit/examples/shop/releases.ts'
 import { becomesReady, fromEvent, fromPod, lastExitCode } from '../decisions.ts'
 import { livePods } from '../pod-rows.ts'

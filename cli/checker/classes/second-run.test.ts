@@ -33,7 +33,7 @@ vi.mock('../../../checker/intake/deep-files.ts', () => ({
   setAsideDeepFiles: (deliveries: unknown) => deliveries,
 }))
 vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
-vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
+vi.mock('#lessons/engine/read-chapters.ts', () => ({ readChapters: () => [] }))
 
 const home = process.cwd()
 let place: string

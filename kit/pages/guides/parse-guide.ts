@@ -1,10 +1,10 @@
 /** A page's Markdown as tokens, with the anchors and the links that it has on the site. */
 import MarkdownIt from 'markdown-it'
 import { anchorOf } from '#course/catalog.ts'
-import { isReadingPage } from '../book/book.ts'
-import type { GuidePage, Token } from '../markdown/guide-pages.ts'
-import { withoutShellPhrases } from '../markdown/without-shell.ts'
+import { isReadingPage } from './book.ts'
 import { linkPages } from './guide-links.ts'
+import type { GuidePage, Token } from './guide-pages.ts'
+import { withoutShellPhrases } from './without-shell.ts'
 
 const markdown = new MarkdownIt({ html: true }).disable('replacements')
 

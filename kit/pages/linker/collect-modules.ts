@@ -52,7 +52,7 @@ export function createCollector(root: string, replaced: ReadonlyMap<string, stri
       for (const path of needed) {
         if (path.startsWith('node:')) {
           if (existsSync(join(root, standInFor(path)))) needed.add(standInFor(path))
-        } else if (/^(kit|labs|solutions|tests)\//.test(path)) {
+        } else if (/^(kit|extras|labs|solutions|tests)\//.test(path)) {
           // There are hundreds. The line that says what is being done moves.
           await yieldToTimers()
           const { text, needs } = compile(path)

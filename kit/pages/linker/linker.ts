@@ -135,7 +135,7 @@ function absent(path: string): unknown {
         'Lessons in the browser cannot use helper files, so move that code into the file of the lesson.',
     )
   }
-  if (/^(kit|labs)\//.test(path) && !path.startsWith(STAND_INS)) {
+  if (/^(kit|extras|labs)\//.test(path) && !path.startsWith(STAND_INS)) {
     throw new Error(`This page does not have ${path}.`)
   }
   const missing = (name: string | symbol) => {

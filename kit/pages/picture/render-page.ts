@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { escapeHtml } from '../escape-html.ts'
-import { withFontsInside } from '../frame/face.ts'
+import { withFontsInside } from '../style/face.ts'
 import type { Recording } from './recording.ts'
 import { type ViewParts, viewMarkup } from './view-markup.ts'
 
@@ -20,7 +20,7 @@ interface Page extends ViewParts {
 }
 
 const STYLES = [
-  '../frame/site.css',
+  '../style/site.css',
   '../panes/page/panes.css',
   './page/picture.css',
   './page/view.css',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { placesOf } from '../words.ts'
 import { createSearch } from './find-sections.ts'
-import { placesOf } from './words.ts'
 
 const TEXTS = {
   Tools: 'Old tools give each resource a version.',

@@ -6,10 +6,10 @@
  * an error message, or some keywords.
  */
 import MiniSearch, { type SearchOptions } from 'minisearch'
+import { isFiller, MAX_QUERY_LENGTH, wordsOf } from '../words.ts'
 import { type Explanation, entriesFor, looksLikeMessage, sectionsQuoting, tellingWordsOf } from './messages.ts'
 import type { Section } from './sections.ts'
 import { createCorrector } from './spelling.ts'
-import { isFiller, MAX_QUERY_LENGTH, wordsOf } from './words.ts'
 
 export interface SearchData {
   readonly sections: readonly Section[]

@@ -5,8 +5,9 @@
  * - An entry of the book's index has the fixed part of the message, such as `secret "…" not found`.
  * - A section quotes most of the message in whole clauses, apart from its names.
  */
+
+import { isFiller, wordsOf } from '../words.ts'
 import type { Section } from './sections.ts'
-import { isFiller, wordsOf } from './words.ts'
 
 export interface Explanation {
   readonly section: Section

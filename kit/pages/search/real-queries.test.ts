@@ -4,10 +4,10 @@ import { load } from 'js-yaml'
 import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { readBook } from '../book/book.ts'
-import { englishWords, searchedSections } from '../guides/search-data.ts'
-import { readGuidePages } from '../markdown/guide-pages.ts'
+import { readBook } from '../guides/book.ts'
+import { readGuidePages } from '../guides/guide-pages.ts'
 import { createSearch } from './find-sections.ts'
+import { englishWords, searchedSections } from './search-data.ts'
 import { realWordsNear } from './spelling.ts'
 
 interface Report {

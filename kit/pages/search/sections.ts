@@ -1,7 +1,7 @@
 /** Cuts a page into what a search can find: each heading, with the text up to the next one. */
 import MarkdownIt from 'markdown-it'
-import type { GuidePage, Token } from '../markdown/guide-pages.ts'
-import { wordsOf } from './words.ts'
+import type { GuidePage, Token } from '../guides/guide-pages.ts'
+import { wordsOf } from '../words.ts'
 
 const { unescapeAll } = new MarkdownIt().utils
 /** Under this heading of the index, the code in an entry is a part of a message. */

@@ -3,8 +3,8 @@
  * replaces a word of the site or of the English language.
  */
 import type MiniSearch from 'minisearch'
+import { wordsOf } from '../words.ts'
 import type { Section } from './sections.ts'
-import { wordsOf } from './words.ts'
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz']
 /** A longer word is a generated name. */

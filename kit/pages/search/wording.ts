@@ -1,6 +1,7 @@
 /** The words in which the page and the terminal both present an answer of the search. */
+
+import { placesOf } from '../words.ts'
 import type { Answer, Match } from './find-sections.ts'
-import { placesOf } from './words.ts'
 
 export const ABOUT_LOOSER = 'Looser matches, which only share some of its words:'
 /** An excerpt has about so many characters before its first match, and so many in all. */

@@ -1,11 +1,8 @@
-/** The figures with switches of a chapter, and the script that has its recorded runs. */
-import { existsSync } from 'node:fs'
-import { join, posix } from 'node:path'
-import { LAST_PART_FILES } from '#course/guides/reading-path.ts'
-import { readRecording, recordingFile, replaceSwitches } from '#course/switches/blocks.ts'
+/** The figures with switches of a chapter, as HTML. */
+import { posix } from 'node:path'
+import { replaceSwitches } from '#course/switches/blocks.ts'
 import type { Setting } from '#course/switches/recording.ts'
 import { describeSetting, type View, yamlOf } from '#course/switches/view.ts'
-import { bundlePage } from '#loading/bundle-page.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { manifestHtml } from './manifest-html.ts'
 import { scoreHtml, timelinesHtml } from './timeline-html.ts'
@@ -21,17 +18,7 @@ export function withSwitches(markdown: string, root: string, chapter: string): s
   })
 }
 
-/** By file name. The runs are in a script, because a page that was opened as a file may load no other data. */
-export function switchesScripts(root: string): [name: string, text: string][] {
-  const code = bundlePage(new URL('./page/main.ts', import.meta.url))
-  return LAST_PART_FILES.filter((chapter) => existsSync(join(root, recordingFile(chapter)))).map((chapter) => {
-    const data = JSON.stringify({ id: idOf(chapter), recording: readRecording(root, chapter) })
-    // The page to print loads the scripts of all chapters, so each has a scope of its own.
-    return [`switches-${idOf(chapter)}.js`, `{\nconst CHAPTER = ${data};\n${code}}\n`]
-  })
-}
-
-function idOf(chapter: string): string {
+export function idOf(chapter: string): string {
   return posix.basename(chapter, '.md')
 }
 

@@ -74,7 +74,7 @@ describe('the overview', () => {
       }),
     )
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    await printOverview('.', labs, outcomes, new Map(), true)
+    await printOverview('.', labs, outcomes, { places: new Map(), hasLessons: true, offers: [] })
     const text = write.mock.calls.map(([each]) => each).join('')
     write.mockRestore()
     return stripAnsi(text)
@@ -117,7 +117,7 @@ describe('the overview', () => {
     }))
     const begun: StepOutcome = { lab: lab!, step, status: 'begun', tests: [], parts, confirmed: [parts[0]!] }
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    await printOverview('.', [lab!], [begun], new Map(), true)
+    await printOverview('.', [lab!], [begun], { places: new Map(), hasLessons: true, offers: [] })
     const text = stripAnsi(String(write.mock.calls[0]![0]))
     write.mockRestore()
     expect(text).toMatch(/^\s*0 of 1 core steps · 1 function passes: fitsResources\n/)

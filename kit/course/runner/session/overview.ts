@@ -5,7 +5,6 @@
  * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail
  * then, so running them would say nothing new.
  */
-import { countSolved } from '#incidents/progress.ts'
 import { counted } from '#kit/counted.ts'
 import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
 import { indent, padEnd, pageWidth, spread, wrap } from '#terminal/layout.ts'
@@ -82,6 +81,20 @@ function inOrder(lab: Lab, outcomes: readonly StepOutcome[]): StepOutcome[] {
 /** By the id of a step: "lesson 4 of 11", for each chapter that is under way. */
 type LessonPlaces = ReadonlyMap<string, string>
 
+/** Something else to do, at the end of the overview. */
+export interface Offer {
+  readonly command: string
+  readonly text: string
+}
+
+/** What the add-ons contribute to the overview. */
+export interface OtherWork {
+  readonly places: LessonPlaces
+  /** An edition may lack them. */
+  readonly hasLessons: boolean
+  readonly offers: readonly Offer[]
+}
+
 /** Steps whose points are added up: a lab, the small components, or a small component that counts on its own. */
 interface Group {
   readonly heading: string
@@ -96,13 +109,11 @@ interface Group {
 /** The room for a heading, in front of its command. */
 const HEADING_WIDTH = 32
 
-/** @param hasLessons an edition may lack them */
 export async function printOverview(
   root: string,
   labs: readonly Lab[],
   outcomes: readonly StepOutcome[],
-  places: LessonPlaces,
-  hasLessons: boolean,
+  { places, hasLessons, offers }: OtherWork,
 ): Promise<void> {
   const paint = createPaint(wantsColours(process.stdout))
   const course = outcomes.filter(({ step }) => !step.whole)
@@ -130,7 +141,7 @@ export async function printOverview(
       ...(isNewcomer ? newcomerLines(paint) : []),
       ...(isOnlyOnShortPath ? await nextOnShortPath(root, whole, places, paint) : []),
       ...(isNewcomer || isOnlyOnShortPath ? [] : nextInLabs(root, course, paint)),
-      commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
+      ...offers.map(({ command, text }) => commandLine('Also', command, text, paint)),
     ],
     paint,
   )

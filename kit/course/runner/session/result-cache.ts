@@ -61,9 +61,13 @@ function dependsOnMachine({ state, failure }: TestOutcome): boolean {
 
 /** Of everything that a grade depends on besides the learner's files. */
 export function hashKit(root: string): string {
-  const labs = labNames(root).flatMap((name) => ['given', 'lessons', 'tests'].map((part) => `labs/${name}/${part}`))
+  const labs = labNames(root).flatMap((name) => ['given', 'tests'].map((part) => `labs/${name}/${part}`))
   const catalog = labNames(root).map((name) => `labs/${name}/lab.yaml`)
-  return hashTrees(root, ['kit', 'checker', 'solutions', ...labs], ['package-lock.json', 'package.json', ...catalog])
+  return hashTrees(
+    root,
+    ['kit', 'checker', 'extras', 'solutions', ...labs],
+    ['package-lock.json', 'package.json', ...catalog],
+  )
 }
 
 export function hashTrees(root: string, folders: readonly string[], files: readonly string[]): string {

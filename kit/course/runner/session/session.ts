@@ -17,6 +17,8 @@ export interface SessionOptions {
   readonly wantsDemo?: boolean
   /** "lesson 4 of 11", if the learner is writing the one step in its chapter. */
   readonly lessonPlace?: string | undefined
+  /** Finds the id of the first chapter of lessons about the lab's component. An edition may lack it. */
+  readonly findChapter?: () => Promise<string | undefined>
   /** Only the tests with these words in their titles run. */
   readonly words?: string | undefined
   /** Ends what follows a verdict: the search for its cause, or a demo. */

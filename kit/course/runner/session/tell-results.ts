@@ -1,12 +1,8 @@
 /** Prints the results of a run: the lab's heading, its steps in brief, and then the report about one step. */
 
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { listFolder } from '#kit/system/junk-files.ts'
 import { TO_LESSONS } from '#loading/ways-in.mjs'
 import { indent, spread, wrap } from '#terminal/layout.ts'
-import type { Paint } from '#terminal/paint.ts'
-import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
+import { namesOf, readCatalog, type Step } from '../../catalog.ts'
 import { coreSteps, isInCore } from '../../core.ts'
 import { firstTaskIn } from '../../first-task.ts'
 import { demoReport } from '../demos/demo-report.ts'
@@ -116,7 +112,7 @@ async function tellOpenStep(shown: StepOutcome, session: Session, results: Resul
   if (task && isUntouched && (isLabUntouched || steps.length === 1)) {
     writeLastRun(root, shown, outcomes)
     say(linesOf(firstTaskBlocks(shown, task, results, paint, watching)))
-    if (isLabUntouched) say(lessonsOffer(root, lab, paint))
+    if (isLabUntouched) say(await lessonsOffer(session))
     return
   }
 
@@ -202,9 +198,7 @@ function standInLines(step: Step, { root, lab, paint, width }: Session): string[
   return indent(wrap(standIns, width - 4).map(paint.quiet), 2)
 }
 
-/** An edition may lack the lessons. The first folder is the chapter about the component. */
-function lessonsOffer(root: string, lab: Lab, paint: Paint): string[] {
-  const folder = join(root, 'labs', lab.name, 'lessons')
-  const [chapter] = existsSync(folder) ? listFolder(folder).sort() : []
+async function lessonsOffer({ findChapter, paint }: Session): Promise<string[]> {
+  const chapter = await findChapter?.()
   return chapter ? [`  ${TO_LESSONS.words}: ${paint.link(`npm run lesson ${chapter}`)}`, ''] : []
 }

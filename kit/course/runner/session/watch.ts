@@ -17,6 +17,7 @@ import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
 import { runLabOnce } from './lab-session.ts'
 import { firstOpen, readProgress, stepsAhead } from './next-step.ts'
+import type { SessionOptions } from './session.ts'
 
 const KEYS = [
   ['enter', 'run again'],
@@ -30,17 +31,12 @@ const KEYS = [
 /**
  * Resolves with the outcomes of the last run when the learner quits, or with none if that run has not ended.
  *
- * @param firstWords those of `-t`. They hold until a key chooses other steps
+ * @param first the options of the first run. Its steps and words hold until a key chooses other steps
  */
-export async function watchLab(
-  root: string,
-  lab: Lab,
-  first: readonly Step[],
-  firstWords?: string,
-): Promise<StepOutcome[]> {
+export async function watchLab(first: Omit<SessionOptions, 'print'>): Promise<StepOutcome[]> {
+  const { root, lab } = first
   const paint = createPaint(wantsColours(process.stdout))
-  let steps = first
-  let words = firstWords
+  let { steps, words } = first
   const createRunner = () => createLabRunner([{ lab, steps }], { watchesLoops: true, keepsSpareThread: true })
   let runner: LabRunner = await createRunner()
   let outcomes: StepOutcome[] = []
@@ -69,7 +65,7 @@ export async function watchLab(
       loaded = files
       if (isScreen(process.stdout)) process.stdout.write('\u001b[2J\u001b[3J\u001b[H')
       afterVerdict = new AbortController()
-      const options = { root, lab, steps, words, print: true, watching: true, wantsDemo, signal: afterVerdict.signal }
+      const options = { ...first, steps, words, print: true, watching: true, wantsDemo, signal: afterVerdict.signal }
       wantsDemo = false
       outcomes = await runLabOnce(async () => runner, options)
     } while (again)

@@ -1,0 +1,86 @@
+/**
+ * What each add-on brings. The kit runs without any of them, and nothing outside this folder imports them: the commands
+ * in `cli/` read this list, and load the modules that it names with `cli/launch/add-ons.ts`.
+ *
+ * All paths are from the repository's root. Plain JavaScript, because `cli/start.mjs` needs the commands before anything
+ * is installed.
+ */
+
+/**
+ * @typedef {object} AddOn
+ * @property {string} folder
+ * @property {readonly AddedCommand[]} commands
+ * @property {string} [chapters] the chapters in which one writes a step, for `npm run lab` and `npm run reset`
+ * @property {string} [offer] a line at the end of the overview of `npm run lab`
+ * @property {string} [server] what `npm run guide -- --serve` starts
+ * @property {string} [benchmarks] more names for `npm run bench`
+ * @property {string} [generatedText] one more page for `npm run stubs` to keep current
+ */
+
+/**
+ * @typedef {object} AddedCommand
+ * @property {string} name
+ * @property {string} file exports `main`, and its head comment is the command's help
+ * @property {string} summary
+ * @property {string} before the kit's command that follows it in the help. Both are for the same readers
+ * @property {boolean} [isCompiled] people wait for it every day, so it runs as a bundle
+ * @property {boolean} [needsLabs] the installed package has no labs to work on, and refuses the command
+ */
+
+/** @type {readonly AddOn[]} */
+export const ADD_ONS = [
+  {
+    folder: 'extras/lessons',
+    commands: [
+      {
+        name: 'lesson',
+        file: 'extras/lessons/cli/lesson.ts',
+        summary: 'Begin or continue the lessons.',
+        before: 'finale',
+        needsLabs: true,
+      },
+      {
+        name: 'checkpoints',
+        file: 'extras/lessons/cli/checkpoints.ts',
+        summary: 'Edit, insert and move lessons.',
+        before: 'red',
+      },
+    ],
+    chapters: 'extras/lessons/cli/chapters.ts',
+  },
+  {
+    folder: 'extras/incidents',
+    commands: [
+      {
+        name: 'incident',
+        file: 'extras/incidents/cli/incident.ts',
+        summary: 'Find out why a cluster is broken.',
+        before: 'reset',
+        isCompiled: true,
+      },
+    ],
+    offer: 'extras/incidents/cli/offer.ts',
+  },
+  {
+    folder: 'extras/site',
+    commands: [
+      {
+        name: 'import',
+        file: 'extras/site/cli/import.ts',
+        summary: 'Take your work from the browser into this folder.',
+        before: 'update',
+        needsLabs: true,
+      },
+      {
+        name: 'site',
+        file: 'extras/site/cli/site.ts',
+        summary: 'Write the course as web pages.',
+        before: 'checker',
+        isCompiled: true,
+      },
+    ],
+    server: 'extras/site/cli/serve.ts',
+    benchmarks: 'extras/site/tests/bench/benchmarks.ts',
+    generatedText: 'extras/site/authoring/workshop-minutes.ts',
+  },
+]

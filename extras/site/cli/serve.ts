@@ -1,0 +1,27 @@
+/** `npm run guide -- --serve`: writes the pages in memory, and serves them to a browser on this machine. */
+import type { AddressInfo } from 'node:net'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { createProgressLine } from '#terminal/progress-line.ts'
+import { wholeNumber } from '#terminal/usage-error.ts'
+import { serveSite } from '../build/serve-site.ts'
+import { siteFiles } from '../build/site-files.ts'
+
+const USUAL_PORT = '6480'
+
+/** Until the process is ended. */
+export async function serve(wanted?: string): Promise<number> {
+  const port = wholeNumber('--port', wanted ?? USUAL_PORT, 0, 65_535)
+  const progress = createProgressLine(process.stdout)
+  progress.show('Writing the pages')
+  const files = await siteFiles(repositoryRoot)
+  progress.clear()
+  const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
+    if (wanted !== undefined || error.code !== 'EADDRINUSE') throw error
+    console.log(
+      `Port ${port} is in use, so the site has another address. Work that you saved at the usual address will not appear here.`,
+    )
+    return serveSite(files, 0)
+  })
+  console.log(`Open http://127.0.0.1:${(server.address() as AddressInfo).port}/ in a browser. Stop: Ctrl-C`)
+  return new Promise(() => {})
+}

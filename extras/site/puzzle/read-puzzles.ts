@@ -1,0 +1,53 @@
+/** Reads the puzzles, and collects the modules that each one needs. An edition lacks their files, and so has none. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Lab } from '#course/catalog.ts'
+import { figuresFile } from '#course/guides/figure-blocks.ts'
+import { frontPageOf } from '#course/guides/guide-files.ts'
+import { findDemo } from '#course/runner/demos/find-demo.ts'
+import { dedent } from '#course/stubs/guide-includes.ts'
+import { parseYaml } from '#kit/yaml.ts'
+import { compileModule } from '#loading/compile-module.ts'
+import { applyEdit, type Edit } from '#loading/find-and-replace.ts'
+import type { Collector, ModuleTexts } from '#pages/linker/collect-modules.ts'
+import type { Puzzle, PuzzleFile } from './puzzle.ts'
+
+export interface PuzzleSource extends Pick<PuzzleFile, 'secondDesign' | 'wrong'> {
+  readonly puzzle: Puzzle
+  /** The file of our solution that calls the reader's lines. */
+  readonly caller: { readonly path: string; readonly text: string }
+}
+
+interface MutantEntry extends Edit {
+  readonly step: string
+  readonly file: string
+  readonly demo?: boolean
+}
+
+const IMPORT = "import { required, yourLines } from './your-lines.ts'"
+
+export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] {
+  const read = (path: string) => parseYaml(readFileSync(join(root, path), 'utf8'))
+  const fileOf = (step: string) => `extras/site/authoring/puzzles/${step}.yaml`
+  return labs.flatMap((lab) => {
+    const steps = lab.steps.filter(({ id }) => existsSync(join(root, fileOf(id))))
+    if (steps.length === 0) return []
+    const mutants = read(`authoring/mutants/${lab.name}.yaml`) as MutantEntry[]
+    const figures = JSON.parse(readFileSync(join(root, figuresFile(frontPageOf(lab))), 'utf8'))
+    return steps.map((step) => {
+      const { call, secondDesign, wrong, ...texts } = read(fileOf(step.id)) as PuzzleFile
+      const mutant = mutants.find((each) => each.step === step.id && each.demo)!
+      const path = `solutions/${lab.name}/${mutant.file}`
+      const { before, lines, after } = applyEdit(root, path, mutant)
+      const { module } = findDemo(root, lab, step) as { module: string }
+      const figure = figures[`${step.id} obvious`]
+      const puzzle = { ...texts, step: step.id, obvious: dedent(lines), demo: module, figure }
+      return { puzzle, secondDesign, wrong, caller: { path, text: `${IMPORT}\n${before}${call}${after}` } }
+    })
+  })
+}
+
+export async function puzzleModules({ puzzle, caller }: PuzzleSource, collector: Collector): Promise<ModuleTexts> {
+  const modules = await collector.modulesOf([puzzle.demo])
+  return modules.set(caller.path, compileModule(caller.text, caller.path))
+}

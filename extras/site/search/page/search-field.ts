@@ -1,0 +1,93 @@
+/** The search field, and the list of what it finds. */
+
+import { html } from '#pages/elements.ts'
+import type { Match, Search } from '#pages/search/find-sections.ts'
+import { ABOUT_LOOSER, describeMatch, summaryOf } from '#pages/search/wording.ts'
+import { placesOf } from '#pages/words.ts'
+import { loadScript } from '../../workers/page/load-script.ts'
+
+const MAX_RESULTS = 20
+
+export function offerSearch(): void {
+  const field = document.querySelector<HTMLInputElement>('#query')!
+  const found = document.querySelector<HTMLElement>('#found')!
+  field.parentElement!.hidden = false
+  for (const event of ['input', 'click']) field.addEventListener(event, () => show(field, found))
+  field.addEventListener('keydown', async ({ key }) => {
+    if (key !== 'Enter') return
+    await show(field, found)
+    // A looser match is not an answer, so Enter does not open it.
+    if (!found.hidden) found.querySelector<HTMLElement>('.hits a')?.click()
+  })
+  document.addEventListener('click', ({ target }) => {
+    if (target !== field) found.hidden = true
+  })
+  document.addEventListener('keydown', (event) => {
+    if (event.key === '/' && !isTyping(event)) {
+      event.preventDefault()
+      field.focus({ preventScroll: true })
+    }
+    if (found.hidden) return
+    if (event.key === 'Escape') {
+      found.hidden = true
+      field.focus({ preventScroll: true })
+    }
+    moveFocus(event, [field, ...found.querySelectorAll('a')])
+  })
+}
+
+/** In a field or an editor, "/" is a character. With Ctrl or Cmd, it is somebody else's shortcut. */
+function isTyping({ target, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  const element = target as HTMLElement
+  return ctrlKey || metaKey || element.isContentEditable || element.closest('input, textarea, select') !== null
+}
+
+function moveFocus(event: KeyboardEvent, stops: readonly HTMLElement[]): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  const at = stops.indexOf(event.target as HTMLElement)
+  if (!step || at === -1) return
+  event.preventDefault()
+  stops[at + step]?.focus()
+}
+
+async function show(field: HTMLInputElement, found: HTMLElement): Promise<void> {
+  const status = found.querySelector('p')!
+  const typed = field.value
+  found.hidden = typed.trim() === ''
+  status.textContent ||= 'Searching …'
+  try {
+    await loadScript('search')
+  } catch (error) {
+    status.textContent = (error as Error).message
+    return
+  }
+  if (field.value !== typed) return
+  const answer = (globalThis as { kitSearch?: Search }).kitSearch!(typed)
+  status.textContent = summaryOf(answer, MAX_RESULTS)
+  const hits = html('ul', { class: 'hits' }, ...answer.hits.slice(0, MAX_RESULTS).map(entry))
+  const looser = html(
+    'div',
+    { class: 'looser' },
+    html('p', {}, ABOUT_LOOSER),
+    html('ul', {}, ...answer.looser.map(entry)),
+  )
+  found.querySelector('div')!.replaceChildren(answer.looser.length > 0 ? looser : hits)
+}
+
+function entry(match: Match): HTMLElement {
+  const { link, query } = match
+  const { title, excerpt } = describeMatch(match)
+  // An entry of the index names the words of its answer itself.
+  const href = link.includes('?') ? link : link.replace('#', `?${new URLSearchParams({ find: query })}#`)
+  return html('li', {}, html('a', { href }, html('b', {}, title), ' ', ...withMarks(excerpt, query)))
+}
+
+function withMarks(text: string, query: string): (string | HTMLElement)[] {
+  const parts: (string | HTMLElement)[] = []
+  let done = 0
+  for (const { start, end } of placesOf(query, text)) {
+    parts.push(text.slice(done, start), html('mark', {}, text.slice(start, end)))
+    done = end
+  }
+  return [...parts, text.slice(done)]
+}

@@ -1,0 +1,88 @@
+/**
+ * Runs a program of the kit in a Worker, which can be ended at any time: an endless loop in there does not stop the
+ * page.
+ */
+
+import { unpackText } from '#pages/linker/chunk.ts'
+import type { WorkerAnswer, WorkerQuestion, WorkerRequest } from '#pages/linker/program.ts'
+import type { SiteData } from '../../course-data/lab-data.ts'
+import { loadScript } from './load-script.ts'
+
+/** The bundled worker.ts. */
+declare const WORKER_CODE: string
+
+const FORBIDDEN =
+  'This page may not start the Worker that runs code. Probably, the Content-Security-Policy of its host forbids ' +
+  "that: it must allow `blob:` and `'unsafe-eval'`. Please tell whoever hosts this site."
+
+const site = globalThis as SiteData
+
+export interface RunningProgram<Result> {
+  readonly result: Promise<Result>
+  /** Rejects with the program's words. */
+  ask<Answer>(request: unknown): Promise<Answer>
+  end(): void
+}
+
+export interface ProgramRequest<Sign> extends Omit<WorkerRequest, 'chunks'> {
+  /** Names of the scripts that have its modules. */
+  readonly chunks: readonly string[]
+  readonly onSign: (sign: Sign) => void
+}
+
+export function startProgram<Result, Sign>({
+  chunks,
+  onSign,
+  ...request
+}: ProgramRequest<Sign>): RunningProgram<Result> {
+  // A page that was opened as a file may start no Worker from another file.
+  const address = URL.createObjectURL(new Blob([WORKER_CODE], { type: 'text/javascript' }))
+  const worker = new Worker(address)
+  const questions = new Map<number, { resolve: (answer: never) => void; reject: (error: Error) => void }>()
+  let asked = 0
+  const result = new Promise<Result>((resolve, reject) => {
+    // A Worker that may not start at all has no message.
+    worker.onerror = ({ message }) => reject(new Error(!message || /EvalError/.test(message) ? FORBIDDEN : message))
+    worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
+      if ('answer' in data) questions.get(data.question)!.resolve(data.answer as never)
+      else if ('refusal' in data) questions.get(data.question)!.reject(new Error(data.refusal))
+      else if ('sign' in data) onSign(data.sign as Sign)
+      else if ('error' in data) reject(new Error(data.error))
+      else resolve(data.result as Result)
+      // Its promise holds the answer, and a page may ask for hours.
+      if ('question' in data) questions.delete(data.question)
+    }
+  })
+  Promise.all(chunks.map(loadText)).then(
+    (texts) => worker.postMessage({ ...request, chunks: texts } satisfies WorkerRequest),
+    (error) => worker.onerror?.(new ErrorEvent('error', { message: String(error) })),
+  )
+  return {
+    result,
+    ask: (request) =>
+      new Promise((resolve, reject) => {
+        questions.set(asked, { resolve, reject })
+        worker.postMessage({ question: asked++, request } satisfies WorkerQuestion)
+      }),
+    end() {
+      worker.terminate()
+      URL.revokeObjectURL(address)
+    },
+  }
+}
+
+/** Packed modules of the site, by the name of their script. */
+export async function loadChunk(name: string): Promise<string> {
+  await loadScript(name)
+  return site.kitChunks![name]!
+}
+
+/** The JSON in a script of the site, by the script's name. */
+export async function loadText(name: string): Promise<string> {
+  return unpackText(await loadChunk(name))
+}
+
+/** Packed data of the site, by the name of its script. */
+export async function loadJson<Value>(name: string): Promise<Value> {
+  return JSON.parse(await loadText(name)) as Value
+}
