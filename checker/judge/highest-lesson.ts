@@ -46,7 +46,7 @@ export async function highestLesson(
 export function writeSceneTests(root: string, { id, lab, file }: Chapter, titles: readonly string[]): string {
   const text = `import { findScene } from '#lessons/engine/play-lesson.ts'
 import { testScenes } from '#simulation/judge/test-scenes.ts'
-import { program } from '../lessons/${id}/chapter.ts'
+import { program } from '#lessons/chapters/${id}/chapter.ts'
 import * as own from '../src/${basename(file)}'
 
 const titles = ${JSON.stringify(titles)}

@@ -49,6 +49,7 @@ const COPIED = [
   'solutions',
   'checker',
   'cli',
+  'extras',
   'package.json',
   'package-lock.json',
   'tsconfig.json',
