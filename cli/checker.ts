@@ -73,7 +73,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { hashKit } from '#course/runner/session/result-cache.ts'
-import type { Grader } from '#incidents/grading/grade-hand-in.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { createProgressLine } from '#terminal/progress-line.ts'
 import { UsageError } from '#terminal/usage-error.ts'
@@ -115,7 +114,7 @@ const INTERRUPTED = 130
 const TRIAL_FOLDER = '.solution'
 
 /** For tests, which need no real judge. */
-type StandIns = Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader }
+type StandIns = Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'>
 
 export async function main(args: string[], standIns: StandIns = {}): Promise<number> {
   const values = readFlags(args)
@@ -126,9 +125,9 @@ export async function main(args: string[], standIns: StandIns = {}): Promise<num
   return values.out ? withLockedResults(values.out, () => check(values, standIns)) : check(values, standIns)
 }
 
-async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<number> {
-  const task = await readTask(values, grader)
-  const { incidents, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
+async function check(values: Flags, standIns: StandIns): Promise<number> {
+  const task = await readTask(values)
+  const { handIns, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
   const out = values.out && resolve(values.out)
   if (out) ignoreNewResults(out)
 
@@ -145,8 +144,8 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
     const { owners, groups, students } = task.decisions
     const search = {
       labs: catalog,
-      steps: incidents ? undefined : steps,
-      wantsHandIns: incidents !== undefined,
+      steps: handIns ? undefined : steps,
+      handIns: handIns?.search,
       scratch,
       results: out,
       assignment: values.assignment,
@@ -154,8 +153,8 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
     const isOneStudent = values.format in FORMATS_OF_ONE
     const stored = isOneStudent ? [] : store?.readAll()
     const received = await receive(paths, { ...search, isOneStudent, stored, roster, owners, groups, students })
-    const delivered = incidents
-      ? incidents.choose(received, roster)
+    const delivered = handIns
+      ? handIns.choose(received, roster)
       : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
     const history = readHistory(out)
     const uploads = new Map(delivered.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
@@ -234,7 +233,7 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
       decisions,
       partial: stepsWithJudgedParts(root, labs, decisions, out !== undefined),
       progress,
-      ...incidents?.judging,
+      ...handIns?.judging,
       ...standIns,
       kit,
       hiddenTests,
@@ -264,14 +263,14 @@ async function check(values: Flags, { grader, ...standIns }: StandIns): Promise<
     const grades = gradesOf(chosen, judged)
     progressLine.clear()
     const text =
-      incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades, asked.decisions), asked.answering, values.only.length > 0 ? [] : roster)
+      handIns && values.format === 'table'
+        ? handIns.table(rowsOf(grades, asked.decisions), asked.answering, values.only.length > 0 ? [] : roster)
         : FORMATS[values.format]!({ grades, isolation, ...asked })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
     for (const sentence of [...remarks, ...aboutGit, ...sentences]) console.error(plainText(sentence))
-    // For incidents, an upload without a hand-in has always been a result like any other.
-    return judged.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
+    // An upload without a hand-in is a result like any other.
+    return judged.every(({ status }) => status === 'graded' || (handIns && status === 'rejected')) ? 0 : 1
   } catch (error) {
     progressLine.clear()
     if (!interrupt.signal.aborted) throw error

@@ -12,6 +12,7 @@
  * @property {readonly AddedCommand[]} commands
  * @property {string} [chapters] the chapters in which one writes a step, for `npm run lab` and `npm run reset`
  * @property {string} [offer] a line at the end of the overview of `npm run lab`
+ * @property {string} [handIns] grades what `npm run checker -- --incident` asks for: see `checker/add-ons/hand-ins.ts`
  * @property {string} [server] what `npm run guide -- --serve` starts
  * @property {string} [benchmarks] more names for `npm run bench`
  * @property {string} [generatedText] one more page for `npm run stubs` to keep current
@@ -60,6 +61,7 @@ export const ADD_ONS = [
       },
     ],
     offer: 'extras/incidents/cli/offer.ts',
+    handIns: 'extras/incidents/grading/assignment.ts',
   },
   {
     folder: 'extras/site',

@@ -52,7 +52,7 @@ const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
 
 /** The folders of two areas, from the bottom up. A folder imports only those in the rows before its own. */
 const LAYERS = {
-  'checker/': [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['cluster', 'incidents', 'oral']],
+  'checker/': [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['add-ons', 'cluster', 'oral']],
   'kit/cluster/': [
     ['data', 'images'],
     ['small'],

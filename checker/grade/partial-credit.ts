@@ -7,7 +7,7 @@
 import type { Lab } from '#course/catalog.ts'
 import { readChapters } from '#lessons/engine/read-chapters.ts'
 import type { Decisions } from '../shared/decisions.ts'
-import { isIncident } from '../shared/incident-steps.ts'
+import { isHandIn } from '../shared/hand-in-steps.ts'
 import type { JudgedPart, StepGrade } from '../shared/results.ts'
 
 export interface Share {
@@ -33,7 +33,7 @@ export function stepsWithJudgedParts(
 ): string[] {
   const chapters = readChapters(root).map(({ step }) => step)
   const ids = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
-  return ids.filter((id) => (hasClassPage ? !isIncident(id) : isChosen(id, decisions)) && !chapters.includes(id))
+  return ids.filter((id) => (hasClassPage ? !isHandIn(id) : isChosen(id, decisions)) && !chapters.includes(id))
 }
 
 /** Whether the instructor gives partial credit for this step, and some of its code has been judged. */
@@ -65,5 +65,5 @@ export function hasAllFunctions({ share }: { readonly share?: Share }): boolean 
 }
 
 export function isChosen(step: string, { partial = [], functions }: Pick<Decisions, 'partial' | 'functions'>): boolean {
-  return !isIncident(step) && (partial === 'all' || partial.includes(step) || functions?.[step] !== undefined)
+  return !isHandIn(step) && (partial === 'all' || partial.includes(step) || functions?.[step] !== undefined)
 }

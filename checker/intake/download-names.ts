@@ -6,7 +6,7 @@
  */
 
 import type { Owner } from '../shared/submission.ts'
-import { originalFolder } from './copy-names.ts'
+import { JSON_FILE, originalFolder } from './copy-names.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { keyOf, type Roster } from './roster.ts'
 
@@ -36,6 +36,11 @@ export function mayNameStudent(name: string): boolean {
 
 export function isCommonName(name: string): boolean {
   return COMMON_NAME.test(name)
+}
+
+/** True for a hand-in that still has the name that the kit has given it. */
+export function hasOriginalName(name: string): boolean {
+  return /^incident/i.test(name) && JSON_FILE.test(name)
 }
 
 function isDownloadName(name: string): boolean {

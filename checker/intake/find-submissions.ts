@@ -11,8 +11,8 @@ import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import type { Owner } from '../shared/submission.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE, JSON_FILE, withoutExtension } from './copy-names.ts'
+import { hasOriginalName } from './download-names.ts'
 import { arrange, findCode, findLabsFolder, holdsWork, labNamed, listArrived, type SubmittedFile } from './find-code.ts'
-import { arrangeHandIns, handInsBelow, hasOriginalName, holdsHandIns, NO_HAND_IN } from './find-hand-ins.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { assignmentOf, hasOwners, ownerOf } from './owners.ts'
 import { attribute, type Evidence, namePaths, type SearchedPath } from './path-names.ts'
@@ -22,8 +22,8 @@ import { archiveKind, unpack } from './unpack.ts'
 
 export interface Search {
   readonly labs: readonly Lab[]
-  /** True if hand-ins of incidents are wanted, in the place of code. */
-  readonly wantsHandIns?: boolean
+  /** With it, an add-on's hand-ins are wanted in the place of code. */
+  readonly handIns?: HandInSearch | undefined
   /** The ids of the steps that are graded. Without them, all code counts. */
   readonly steps?: readonly string[] | undefined
   /** An empty folder for unpacked archives. It must exist until the submissions have been read. */
@@ -32,6 +32,16 @@ export interface Search {
   readonly results?: string | undefined
   /** The name of the assignment, if the folder of its repositories does not tell it. */
   readonly assignment?: string | undefined
+}
+
+/** How an add-on recognizes its hand-ins, which are JSON files. */
+export interface HandInSearch {
+  /** The reason why an upload without any is rejected. */
+  readonly nothingFound: string
+  /** @param isOfOneStudent otherwise, the folders in it may be those of students, and must not be searched */
+  holdsWork(folder: string, isOfOneStudent: boolean): boolean
+  workInFolder(folder: string): Work
+  workInFile(file: string): Work
 }
 
 const MAX_DEPTH = 12
@@ -51,7 +61,7 @@ export async function findSubmissions(
   for (const [index, name] of namePaths(paths, evidence).entries()) {
     const path = paths[index]!
     const above = basename(dirname(path))
-    const isUnnamed = search.wantsHandIns === true && hasOriginalName(basename(path))
+    const isUnnamed = search.handIns !== undefined && hasOriginalName(basename(path))
     const download =
       ownerOf(dirname(path), basename(path)) ?? (isUnnamed ? ownerOf(dirname(dirname(path)), above) : undefined)
     const place: Place = {
@@ -59,7 +69,7 @@ export async function findSubmissions(
       path,
       source: path,
       inner: [],
-      known: download !== undefined || (search.wantsHandIns === true && paths.length > 1 && isPlainFolder(path)),
+      known: download !== undefined || (search.handIns !== undefined && paths.length > 1 && isPlainFolder(path)),
       assignment: assignmentOf(above) ?? search.assignment,
     }
     const inside = await new Finder(search).search(path, place, 0, run)
@@ -106,10 +116,10 @@ class Finder {
   readonly #labs: readonly Lab[]
   readonly #scratch: string
   readonly #results: string | undefined
-  readonly #wantsHandIns: boolean
+  readonly #handIns: HandInSearch | undefined
 
-  constructor({ labs, scratch, results, wantsHandIns = false }: Search) {
-    this.#wantsHandIns = wantsHandIns
+  constructor({ labs, scratch, results, handIns }: Search) {
+    this.#handIns = handIns
     this.#labs = labs
     this.#scratch = scratch
     this.#results = results
@@ -119,16 +129,16 @@ class Finder {
   async search(path: string, place: Place, depth: number, allowance: Allowance): Promise<FoundSubmission[]> {
     try {
       const inside = await this.#search(path, place, depth, allowance)
-      const reword = (each: FoundSubmission) => (each.problem === NO_CODE ? { ...each, problem: NO_HAND_IN } : each)
-      return this.#wantsHandIns ? inside.map(reword) : inside
+      const problem = this.#handIns?.nothingFound ?? NO_CODE
+      return inside.map((each) => (each.problem === NO_CODE ? { ...each, problem } : each))
     } catch (error) {
       return unreadable(place, `it cannot be read: ${(error as Error).message}`)
     }
   }
 
   #holdsWork(path: string, isOfOneStudent: boolean): boolean {
-    return this.#wantsHandIns
-      ? holdsHandIns(path, isOfOneStudent)
+    return this.#handIns
+      ? this.#handIns.holdsWork(path, isOfOneStudent)
       : holdsWork(path, this.#labs) || findRecordFile(path) !== undefined
   }
 
@@ -194,7 +204,7 @@ class Finder {
       const folder = join(parentPath, name)
       const isPart = ['src', 'labs'].includes(name) || labNamed(name, this.#labs) !== undefined
       if (isPart || !orFalse(() => lstatSync(folder).isDirectory())) return false
-      if (this.#wantsHandIns && name.startsWith('.')) return false
+      if (this.#handIns && name.startsWith('.')) return false
       return orFalse(() => findLabsFolder(folder, this.#labs) !== undefined || this.#holdsWork(folder, false))
     })
   }
@@ -233,8 +243,8 @@ class Finder {
     const name = basename(path)
     if (ENTERED.some(([pattern]) => pattern.test(name))) return nothing(place)
     const kind = archiveKind(path)
-    if (this.#wantsHandIns && !kind && !ARCHIVE.test(name) && (depth === 0 || JSON_FILE.test(name))) {
-      return found(arrangeHandIns([path]), place)
+    if (this.#handIns && !kind && !ARCHIVE.test(name) && (depth === 0 || JSON_FILE.test(name))) {
+      return found(this.#handIns.workInFile(path), place)
     }
     // A report or a picture holds no code.
     const refuse = kind || ARCHIVE.test(name) ? unreadable : nothing
@@ -244,7 +254,7 @@ class Finder {
     mkdirSync(folder)
     const allowance = outer.forArchive(lstatSync(path).size)
     try {
-      await unpack(path, kind, folder, allowance, this.#wantsHandIns ? JSON_FILE : CODE)
+      await unpack(path, kind, folder, allowance, this.#handIns ? JSON_FILE : CODE)
     } catch (error) {
       if (error instanceof RejectedSubmission) return unreadable(place, error.message)
       throw error
@@ -261,7 +271,7 @@ class Finder {
     searched: readonly string[] = [],
   ): Promise<FoundSubmission[]> {
     const ownId = readOwnId(path)
-    if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place).map((each) => ({ ...each, ownId }))
+    if (this.#handIns) return found(this.#handIns.workInFolder(path), place).map((each) => ({ ...each, ownId }))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
     const recordFile = findRecordFile(path)
     const record = recordFile === undefined ? undefined : readSubmittedRecord(recordFile)

@@ -8,9 +8,16 @@ import { basename, dirname } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { ARCHIVE, withoutExtension } from './copy-names.ts'
-import { claimedName, isCommonName, isGenericFolder, isUnnamed, mayNameStudent, nameOf } from './download-names.ts'
+import {
+  claimedName,
+  hasOriginalName,
+  isCommonName,
+  isGenericFolder,
+  isUnnamed,
+  mayNameStudent,
+  nameOf,
+} from './download-names.ts'
 import { labNamed } from './find-code.ts'
-import { hasOriginalName } from './find-hand-ins.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { keyOf } from './roster.ts'
 

@@ -4,7 +4,7 @@ import type { FinalGrade, StepInDoubt } from '../grade/final-grade.ts'
 import { answerAbout, pointsField } from '../grade/pasted-answers.ts'
 import { visibleIdOf } from '../judge/hidden-tests.ts'
 import type { LineToPaste, Question } from '../shared/decisions.ts'
-import { isIncident } from '../shared/incident-steps.ts'
+import { isHandIn } from '../shared/hand-in-steps.ts'
 
 /** What only the command line knows. */
 export interface Answering {
@@ -57,7 +57,7 @@ function linesFor(
   const answer = (label: string, pointsOf: (row: StepInDoubt) => number) =>
     answerAbout(student, label, pointsField(rows.map((row) => [row.step, pointsOf(row)])), upload)
   const { step, seed, hasPassed } = rows[0]!
-  const command = seed === undefined || isIncident(step) ? undefined : answering.repeatCommand?.(student, step, seed)
+  const command = seed === undefined || isHandIn(step) ? undefined : answering.repeatCommand?.(student, step, seed)
   return [
     answer('To give full points:', ({ fullPoints }) => fullPoints),
     hasPassed ? answer('To give no points:', () => 0) : answer('To let the failure stand:', ({ points }) => points),

@@ -10,7 +10,7 @@ import { asksAboutNote } from '../grade/questions.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
 import type { Isolation } from '../judge/sandbox/isolate.ts'
 import type { Decisions } from '../shared/decisions.ts'
-import { isIncident } from '../shared/incident-steps.ts'
+import { commandOf } from '../shared/hand-in-steps.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
 import type { Answering } from './answers.ts'
 import type { ClassRow } from './class-page.ts'
@@ -242,7 +242,7 @@ function exercismOf(row: ClassRow): unknown {
       status: step.status === 'passed' ? 'pass' : step.status === 'wrong' ? 'fail' : 'error',
       message: step.status === 'passed' ? null : step.text,
       output: null,
-      test_code: isIncident(step.step) ? 'npm run incident check' : `npm run lab ${step.step}`,
+      test_code: commandOf(step.step),
       task_id: index + 1,
     })),
   }

@@ -9,7 +9,8 @@ import { fileNameOf, openStore } from '../grade/store.ts'
 export const FEEDBACK_ZIPS = { moodle: 'feedback-moodle.zip', canvas: 'feedback-canvas.zip' } as const
 export const GRADEBOOK = 'gradebook.csv'
 export const ORAL_FILES = /^oral\/(sheets\.html|key\.html|sheets\/.*\.html)$/
-export const INCIDENT_FILES = /^incidents(\.csv|\/.*\.html)$/
+/** The reports of `--incident`. A run that grades labs leaves them alone, also in a kit without that add-on. */
+export const HAND_IN_FILES = /^incidents(\.csv|\/.*\.html)$/
 /** Each run writes these. */
 const CLASS_FILES = ['class.html', 'copies.html', 'grades.csv', 'junit.xml', 'results.json']
 /** A run writes its tables just before `results.json`. A table that is so much newer was saved by the instructor. */
@@ -50,7 +51,7 @@ function findEarlierReports(folder: string): string[] {
       .readAll()
       .flatMap(({ id }) => reportsOf(id)),
     'incidents.csv',
-    ...inner.filter((path) => ORAL_FILES.test(path) || INCIDENT_FILES.test(path)),
+    ...inner.filter((path) => ORAL_FILES.test(path) || HAND_IN_FILES.test(path)),
   ]
   const isTable = (name: string) => ['grades.csv', GRADEBOOK].includes(name)
   return names.filter((name) => existsSync(join(folder, name)) && !(isTable(name) && isEdited(name)))

@@ -8,7 +8,7 @@ import { describeLostPoints } from '../grade/lost-points.ts'
 import { hasAllFunctions } from '../grade/partial-credit.ts'
 import { describeMissingFile } from '../grade/questions.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
-import { INCIDENTS_FOLDER, isIncident } from '../shared/incident-steps.ts'
+import { isHandIn } from '../shared/hand-in-steps.ts'
 import type { JudgedPart, LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
@@ -74,8 +74,8 @@ function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): s
   return `<section><h2>${escapeMarkup(headingOf(lab))}</h2>\n${steps.join('\n')}\n</section>`
 }
 
-function headingOf({ lab, name, title }: LabGrade): string {
-  return name === INCIDENTS_FOLDER ? title : `Lab ${lab} · ${title}`
+function headingOf({ lab, title, steps }: LabGrade): string {
+  return steps.some(({ step }) => isHandIn(step)) ? title : `Lab ${lab} · ${title}`
 }
 
 /** The steps as the student may see them. */
@@ -89,7 +89,7 @@ export function toldSteps(lab: LabGrade, final: FinalGrade): (StepGrade & FinalS
 
 /** The instructor has overruled a failure, so the report must not ask for a change of the code. */
 function isAccepted({ step, status, decided, points }: StepGrade & FinalStep): boolean {
-  return status !== 'passed' && decided === 'full' && points > 0 && !isIncident(step)
+  return status !== 'passed' && decided === 'full' && points > 0 && !isHandIn(step)
 }
 
 const MARKS = { good: '✔', bad: '✖', open: '○' } as const
@@ -139,9 +139,9 @@ function differenceFromHome(grade: SubmissionGrade, step: StepGrade): string {
   return `${noted}, but its files have changed since. ${ONLY_SRC}`
 }
 
-/** The report of an incident has the commands, which are of interest whatever the result. */
+/** The report of a hand-in says what the student did, which is of interest whatever the result. */
 function reportOf({ step, status, report, detail, share, parts = [], otherFault }: StepGrade & FinalStep): string {
-  if (status === 'passed' && !isIncident(step)) return otherFault ? wrap(plainText(otherFault), WIDTH).join('\n') : ''
+  if (status === 'passed' && !isHandIn(step)) return otherFault ? wrap(plainText(otherFault), WIDTH).join('\n') : ''
   if (!share || parts.length === 0) return plainText(report || detail)
   const marks = parts.map((part) => `${markOf(part)} ${part.name}`)
   const withheld = share.unit === 'parts' && parts.every(({ passed }) => passed) ? wrap(SHARE_WITHHELD, WIDTH) : []

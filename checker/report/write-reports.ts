@@ -24,7 +24,7 @@ import { jsonOf, junitOf } from './formats.ts'
 import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
 import type { ClassLessons } from './lessons-section.ts'
 import { plainJson, plainLine } from './plain-text.ts'
-import { GRADEBOOK, INCIDENT_FILES, ORAL_FILES, openResults, reportsOf } from './results-folder.ts'
+import { GRADEBOOK, HAND_IN_FILES, ORAL_FILES, openResults, reportsOf } from './results-folder.ts'
 import { studentPage, studentText } from './student-page.ts'
 
 const MAX_NAMES = 20
@@ -110,7 +110,7 @@ function createOutdatedTest(folder: string, others: readonly string[], options: 
   const { replacesOthers, isWhole, inputs = [] } = options
   const ofOthers = new Set(replacesOthers || isWhole ? [] : others.flatMap(reportsOf))
   const isCurrent = (path: string) =>
-    ofOthers.has(path) || INCIDENT_FILES.test(path) || (ORAL_FILES.test(path) && !replacesOthers)
+    ofOthers.has(path) || HAND_IN_FILES.test(path) || (ORAL_FILES.test(path) && !replacesOthers)
   return (path: string) => !isCurrent(path) && !inputs.includes(resolve(folder, path))
 }
 

@@ -4,9 +4,9 @@ import { relative, resolve } from 'node:path'
 import { courseSteps, type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
-import type { Grader } from '#incidents/grading/grade-hand-in.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { UsageError, wholeNumber } from '#terminal/usage-error.ts'
+import type { HandInAssignment } from '../../checker/add-ons/hand-ins.ts'
 import type { Setup } from '../../checker/grade/history.ts'
 import { onlySteps } from '../../checker/grade/merge.ts'
 import { readDecisions } from '../../checker/grade/read-decisions.ts'
@@ -16,21 +16,18 @@ import { type Roster, readRoster } from '../../checker/intake/roster.ts'
 import { isHidden, visibleIdOf, withHiddenTests } from '../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../checker/report/answers.ts'
 import { columnToFill } from '../../checker/report/gradebook.ts'
-import { plainLine } from '../../checker/report/plain-text.ts'
 import type { Decisions, Subject } from '../../checker/shared/decisions.ts'
-import { ALL_INCIDENTS, isIncident } from '../../checker/shared/incident-steps.ts'
 import { answeringFor, describeBasis } from './answering.ts'
 import { OPTION_OF } from './assignment-file.ts'
 import { decisionsFile, type Flags } from './flags.ts'
+import { assignHandIns, namesHandIns } from './hand-in-option.ts'
 
 const LAB_SECONDS = 120
-const REPLAY_SECONDS = 300
 const WORKERS = '10'
-const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus', 'seed'] as const
 
 export interface Task {
   /** Undefined if labs are graded. */
-  readonly incidents: Awaited<ReturnType<typeof assignIncidents>> | undefined
+  readonly handIns: HandInAssignment | undefined
   /** All labs that a submission can contain. */
   readonly catalog: readonly Lab[]
   /** The labs with only the steps that are graded. */
@@ -58,10 +55,9 @@ export interface Task {
   readonly otherSetup: () => Setup | undefined
 }
 
-export async function readTask(values: Flags, grader: Grader | undefined): Promise<Task> {
-  const incidents = values.incident.length > 0 ? await assignIncidents(values, grader) : undefined
-  if (values['own-seeds'] && !incidents) throw new UsageError('--own-seeds needs --incident')
-  const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
+export async function readTask(values: Flags): Promise<Task> {
+  const handIns = await assignHandIns(values)
+  const seconds = Number(values.timeout ?? handIns?.seconds ?? LAB_SECONDS)
   if (!(seconds > 0))
     throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
   const workers = wholeNumber('--workers', values.workers ?? WORKERS, 1)
@@ -69,8 +65,8 @@ export async function readTask(values: Flags, grader: Grader | undefined): Promi
   const asked = splitWords([...values.lab, ...values.step])
   const hidden = values.hidden && resolve(values.hidden)
   if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
-  const catalog = incidents ? [incidents.lab] : readCatalog()
-  const labs = incidents
+  const catalog = handIns ? [handIns.lab] : readCatalog()
+  const labs = handIns
     ? catalog
     : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
   const rows = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
@@ -99,9 +95,9 @@ export async function readTask(values: Flags, grader: Grader | undefined): Promi
     const decisions = readOrExplain(() => readDecisions(overrides))
     return { ...setupOf({ ...values, overrides }, labs, decisions, undefined), options: [] }
   }
-  const answering = { ...answeringFor(values), basis: describeBasis(values, incidents ? steps : asked, decisions) }
+  const answering = { ...answeringFor(values), basis: describeBasis(values, handIns ? steps : asked, decisions) }
   return {
-    incidents,
+    handIns,
     catalog,
     labs,
     steps,
@@ -169,15 +165,6 @@ function setupOf(values: Flags, labs: readonly Lab[], decisions: Decisions, colu
   }
 }
 
-async function assignIncidents(values: Flags, grader: Grader | undefined) {
-  const other = ONLY_FOR_LABS.find((option) => [values[option]].flat().some(Boolean))
-  if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
-  const missing = values.submissions.find((path) => !existsSync(path))
-  if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
-  const assignment = await import('#incidents/grading/assignment.ts')
-  return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)
-}
-
 function readOrExplain<Result>(read: () => Result): Result {
   try {
     return read()
@@ -190,7 +177,7 @@ function findDecisions(values: Flags, roster: Roster | undefined): Decisions {
   const path = decisionsFile(values)
   if (!path || (!values.overrides && !existsSync(path))) return {}
   const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
-  const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
+  const known = { has: (name: string) => steps.has(name) || namesHandIns(name) }
   const decisions = readDecisions(resolve(path), known, roster && new Set(roster.map(({ id }) => id)))
   for (const [step, names] of Object.entries(decisions.functions ?? {})) refuseUnknownFunctions(path, step, names)
   return decisions

@@ -36,12 +36,12 @@ export interface Results {
 
 /** Returns sentences that say what was written. */
 export async function writeResults(out: string, values: Flags, task: Task, results: Results): Promise<string[]> {
-  const { incidents, labs, steps, asked, roster } = task
+  const { handIns, labs, steps, asked, roster } = task
   const { run, all, chosen, remarks, history, isFirstRun, grades: reported } = results
   const { decisions, withoutRow, missing } = results.reviewed
   const sentences: string[] = []
   const gradebook = values.gradebook && resolve(values.gradebook)
-  const copies = incidents ? [] : await findCopies(root, labs, authorsOf(all, labs), run.bounds.signal)
+  const copies = handIns ? [] : await findCopies(root, labs, authorsOf(all, labs), run.bounds.signal)
   const unjudged = all.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
   const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
   const lessons = { chapters: readChapters(root), records }
@@ -68,9 +68,9 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
   task.reuse?.remember()
   writeHistory(out, { ...history, reported: steps.join() })
 
-  if (incidents) sentences.push(incidents.write(out, rowsOf(reported, decisions), roster))
+  if (handIns) sentences.push(handIns.write(out, rowsOf(reported, decisions), roster))
   if (gradebook) {
-    sentences.push(`To import, with ${describeSteps(incidents ? steps : asked)}: ${resolve(out, 'gradebook.csv')}`)
+    sentences.push(`To import, with ${describeSteps(handIns ? steps : asked)}: ${resolve(out, 'gradebook.csv')}`)
   }
   const grades = gradesOf(chosen, results.grades)
   if (values.oral) {

@@ -4,24 +4,19 @@
  */
 
 import { UsageError, wholeNumber } from '#terminal/usage-error.ts'
-import type { Delivery } from '../../../checker/intake/deliveries.ts'
-import type { Roster } from '../../../checker/intake/roster.ts'
-import type { Answering } from '../../../checker/report/answers.ts'
-import type { ClassRow } from '../../../checker/report/class-page.ts'
-import { labOfIncidents } from '../../../checker/shared/incident-steps.ts'
+import type { HandInAssignment, HandInOptions } from '../../../checker/add-ons/hand-ins.ts'
 import { needsCode, WHY_NO_CODE } from '../components/bug.ts'
 import { hasBugs } from '../components/read-bug.ts'
 import { INCIDENTS } from '../list.ts'
 import { chooseHandIns } from './choose-hand-ins.ts'
-import type { Grader } from './grade-hand-in.ts'
+import { HAND_IN_SEARCH } from './find-hand-ins.ts'
+import { labOfIncidents } from './incident-steps.ts'
 import { judgingOfIncidents } from './judge-incidents.ts'
 import { tableOfIncidents, writeIncidentReports } from './reports.ts'
 
-/**
- * @param words of `--incident`, such as `3,7`
- * @param standIn for tests, which need no replay
- */
-export function assignIncidents(root: string, words: readonly string[], ownSeeds: boolean, standIn?: Grader) {
+const REPLAY_SECONDS = 300
+
+export function assignHandIns({ root, words, ownSeeds }: HandInOptions): HandInAssignment {
   const numbers = words
     .flatMap((word) => word.split(','))
     .map((word) => wholeNumber('--incident', word.trim(), 1, INCIDENTS.length))
@@ -31,11 +26,11 @@ export function assignIncidents(root: string, words: readonly string[], ownSeeds
   const lab = labOfIncidents(INCIDENTS, new Set(numbers))
   return {
     lab,
-    judging: judgingOfIncidents(root, standIn),
-    choose: (all: readonly Delivery[], roster: Roster = []) => chooseHandIns(all, { lab, roster, ownSeeds }),
-    table: (rows: readonly ClassRow[], answering: Answering, roster: Roster = []) =>
-      tableOfIncidents(rows, lab, roster, answering),
-    write: (out: string, rows: readonly ClassRow[], roster: Roster = []) =>
-      writeIncidentReports(out, rows, lab, roster),
+    seconds: REPLAY_SECONDS,
+    search: HAND_IN_SEARCH,
+    judging: judgingOfIncidents(root),
+    choose: (all, roster = []) => chooseHandIns(all, { lab, roster, ownSeeds }),
+    table: (rows, answering, roster = []) => tableOfIncidents(rows, lab, roster, answering),
+    write: (out, rows, roster = []) => writeIncidentReports(out, rows, lab, roster),
   }
 }

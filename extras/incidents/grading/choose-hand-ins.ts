@@ -7,12 +7,12 @@ import { basename, join } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { type Delivery, groupByWork } from '../../../checker/intake/deliveries.ts'
-import { readHandIn } from '../../../checker/intake/find-hand-ins.ts'
 import type { Roster } from '../../../checker/intake/roster.ts'
 import { readNote } from '../../../checker/intake/take-in.ts'
 import type { Doubt, Student } from '../../../checker/shared/submission.ts'
 import { type HandIn, seedOf } from '../hand-in.ts'
 import { INCIDENTS } from '../list.ts'
+import { readHandIn } from './find-hand-ins.ts'
 
 export interface ChoiceOptions {
   readonly lab: Lab

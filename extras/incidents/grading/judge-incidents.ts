@@ -4,23 +4,19 @@
  */
 import type { Step } from '#course/catalog.ts'
 import type { GradingOptions } from '../../../checker/grade/grade.ts'
-import { MAX_HAND_IN_BYTES } from '../../../checker/intake/find-hand-ins.ts'
 import { gradeLab } from '../../../checker/judge/judge.ts'
 import type { StepGrade } from '../../../checker/shared/results.ts'
 import { type HandIn, parseHandIn } from '../hand-in.ts'
 import { kitVersion } from '../kit-version.ts'
 import { INCIDENTS } from '../list.ts'
+import { MAX_HAND_IN_BYTES } from './find-hand-ins.ts'
 import { createGrader, type Grader, type Judged } from './grade-hand-in.ts'
 import { listCommands } from './list-commands.ts'
 
 const MAX_REPORT = 200_000
 const MAX_DOUBT = 300
 
-/** @param standIn for tests, which need no replay */
-export function judgingOfIncidents(
-  root: string,
-  standIn?: Grader,
-): Pick<GradingOptions, 'judgeSubmission' | 'intakeLimits'> {
+export function judgingOfIncidents(root: string): Pick<GradingOptions, 'judgeSubmission' | 'intakeLimits'> {
   const count = INCIDENTS.length
   const version = kitVersion(root)
   let prepared: Promise<Grader> | undefined
@@ -42,7 +38,7 @@ export function judgingOfIncidents(
             continue
           }
           const handIn = parseHandIn(JSON.parse(text))
-          prepared ??= standIn ? Promise.resolve(standIn) : createGrader(root, isolation, bounds)
+          prepared ??= createGrader(root, isolation, bounds)
           const grader = await prepared
           const result = resultOf(step, handIn, await limit(() => grader(incident, handIn)), version)
           judged({ ...nothing, steps: [{ ...nothing.steps[0]!, ...result }], sandbox: isolation.name })

@@ -7,10 +7,10 @@ import { writeTable } from '../../../checker/intake/spreadsheet.ts'
 import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from '../../../checker/report/answers.ts'
 import type { ClassRow } from '../../../checker/report/class-page.ts'
 import { plainLine, plainText } from '../../../checker/report/plain-text.ts'
-import { INCIDENT_FILES, openResults } from '../../../checker/report/results-folder.ts'
+import { HAND_IN_FILES, openResults } from '../../../checker/report/results-folder.ts'
 import { sandboxNote } from '../../../checker/report/sandbox-note.ts'
 import { studentPage } from '../../../checker/report/student-page.ts'
-import { numberOfIncident } from '../../../checker/shared/incident-steps.ts'
+import { numberOfIncident } from './incident-steps.ts'
 
 interface Line {
   readonly id: string
@@ -75,7 +75,7 @@ export function writeIncidentReports(out: string, rows: readonly ClassRow[], lab
     const name = encodeURIComponent(Buffer.from(grade.id).toString()).slice(0, MAX_NAME)
     files.set(`incidents/${name}.html`, studentPage(grade, final))
   }
-  openResults(out).replace(files, (path) => INCIDENT_FILES.test(path))
+  openResults(out).replace(files, (path) => HAND_IN_FILES.test(path))
   return `Points: ${join(out, 'incidents.csv')}. Reports with the commands: ${join(out, 'incidents')}`
 }
 

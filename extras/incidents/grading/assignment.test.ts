@@ -1,6 +1,6 @@
 /**
  * Hand-ins of incidents go the way of all submissions. The command runs as it does for an instructor. Only the replay
- * is a stand-in, which takes a patch for a repair: `extras/incidents/grading/replay.test.ts` has real ones.
+ * is a stand-in, which takes a patch for a repair: `replay.test.ts` has real ones.
  *
  * @module-tag slow
  */
@@ -8,18 +8,20 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { main } from '#cli/checker.ts'
 import { readSolution } from '#incidents/components/read-bug.ts'
-import type { Grader } from '#incidents/grading/grade-hand-in.ts'
-import { listCommands } from '#incidents/grading/list-commands.ts'
 import { parseHandIn, seedOf } from '#incidents/hand-in.ts'
 import { kitVersion } from '#incidents/kit-version.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { readTable } from '../../checker/intake/spreadsheet.ts'
-import { zipOf } from '../../checker/intake/zip-of.ts'
-import { main } from '../checker.ts'
+import { readTable } from '../../../checker/intake/spreadsheet.ts'
+import { zipOf } from '../../../checker/intake/zip-of.ts'
+import type { Grader } from './grade-hand-in.ts'
+import { listCommands } from './list-commands.ts'
 
 const NAME = 'incident-pending-pods.json'
 const PEOPLE = ['Ann Ash', 'Bob Bell', 'Cy Cole', 'Dee Dunn', 'Eve Eng', 'Fay Fox', 'Gus Gray', 'Hal Hill']
+
+vi.mock('./grade-hand-in.ts', () => ({ createGrader: async () => grader }))
 
 const grader: Grader = async (_, { moves }) => {
   const methods = moves.map((move) => move.type === 'request' && move.method)
@@ -73,7 +75,6 @@ async function grade(paths: readonly string[], ...options: string[]): Promise<Re
   const roster = options.includes('--gradebook') ? [] : ['--roster', join(place, 'class.csv')]
   const args = [...paths.map((path) => join(place, path)), '--incident', '1', '--out', join(place, 'out'), '--trust']
   await main([...args, ...roster, ...options], {
-    grader,
     kit: '',
     parts: { root: '', stubs: new Map(), exports: new Map() },
   })

@@ -1,13 +1,13 @@
-/** Finds the hand-ins of incidents in the folder of one student, as `find-code.ts` finds the code of labs. */
+/** Finds the hand-ins of incidents in the folder of one student, as the checker's `find-code.ts` finds the code of labs. */
 import { lstatSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type HandIn, parseHandIn } from '#incidents/hand-in.ts'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
-import { INCIDENTS_FOLDER } from '../shared/incident-steps.ts'
-import { copyNumber, JSON_FILE } from './copy-names.ts'
-import { readNote, readRegularFile, type Work } from './take-in.ts'
+import { copyNumber, JSON_FILE } from '../../../checker/intake/copy-names.ts'
+import type { HandInSearch } from '../../../checker/intake/find-submissions.ts'
+import { readNote, readRegularFile, type Work } from '../../../checker/intake/take-in.ts'
+import { INCIDENTS_FOLDER } from './incident-steps.ts'
 
-export const NO_HAND_IN = 'it contains no hand-in of an incident'
 export const MAX_HAND_IN_BYTES = 8 * 2 ** 20
 
 const MAX_DEPTH = 6
@@ -16,37 +16,13 @@ const MAX_FILES = 100
 /** Levels of arrays and objects. An object of Kubernetes has about 20, and some thousands overflow the stack. */
 const MAX_NESTING = 500
 /** No hand-in lies in these folders of a checkout. */
-const SKIPPED = /^(\.git|node_modules|kit|labs|solutions|checker)$/
+const SKIPPED = /^(\.git|node_modules|kit|extras|labs|solutions|checker)$/
 
-/** True for a name as the kit gives it, which says nothing about the student. */
-export function hasOriginalName(name: string): boolean {
-  return /^incident/i.test(name) && JSON_FILE.test(name)
-}
-
-/** @param isOfOneStudent otherwise, the folders in it may be those of students, and are not searched */
-export function holdsHandIns(folder: string, isOfOneStudent: boolean): boolean {
-  if (isOfOneStudent) return handInsBelow(folder).length > 0
-  return listFolder(folder).some((name) => isNamedAsHandIn(name) || (name === '.lab' && holdsHandIns(folder, true)))
-}
-
-/** Links are not followed. A file with another name counts if it lies in the folder itself, and has moves. */
-export function handInsBelow(folder: string, depth = 0): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name)
-    if (SKIPPED.test(entry.name) || isJunk(entry.name)) return []
-    if (entry.isDirectory()) return depth < MAX_DEPTH ? handInsBelow(path, depth + 1) : []
-    const isRenamed = () => depth === 0 && JSON_FILE.test(entry.name) && readNote(path)?.includes('"moves"')
-    return isNamedAsHandIn(entry.name) || isRenamed() ? [path] : []
-  })
-}
-
-/** The latest first. Each is under its own path, because only its content tells which incident it is for. */
-export function arrangeHandIns(files: readonly string[]): Work {
-  const latest = files
-    .map((file) => ({ file, modifiedMs: lstatSync(file).mtimeMs, copy: copyNumber(basename(file)) }))
-    .sort((a, b) => b.modifiedMs - a.modifiedMs || b.copy - a.copy)
-    .slice(0, MAX_FILES)
-  return new Map(latest.length > 0 ? [[INCIDENTS_FOLDER, new Map(latest.map(({ file }) => [file, file]))]] : [])
+export const HAND_IN_SEARCH: HandInSearch = {
+  nothingFound: 'it contains no hand-in of an incident',
+  holdsWork: holdsHandIns,
+  workInFolder: (folder) => arrangeHandIns(handInsBelow(folder)),
+  workInFile: (file) => arrangeHandIns([file]),
 }
 
 /** The hand-in, or the reason why the file is none. */
@@ -59,6 +35,31 @@ export function readHandIn(file: string): HandIn | string {
   } catch (error) {
     return error instanceof SyntaxError ? 'it is not JSON, or is cut off' : (error as Error).message
   }
+}
+
+function holdsHandIns(folder: string, isOfOneStudent: boolean): boolean {
+  if (isOfOneStudent) return handInsBelow(folder).length > 0
+  return listFolder(folder).some((name) => isNamedAsHandIn(name) || (name === '.lab' && holdsHandIns(folder, true)))
+}
+
+/** Links are not followed. A file with another name counts if it lies in the folder itself, and has moves. */
+function handInsBelow(folder: string, depth = 0): string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name)
+    if (SKIPPED.test(entry.name) || isJunk(entry.name)) return []
+    if (entry.isDirectory()) return depth < MAX_DEPTH ? handInsBelow(path, depth + 1) : []
+    const isRenamed = () => depth === 0 && JSON_FILE.test(entry.name) && readNote(path)?.includes('"moves"')
+    return isNamedAsHandIn(entry.name) || isRenamed() ? [path] : []
+  })
+}
+
+/** The latest first. Each is under its own path, because only its content tells which incident it is for. */
+function arrangeHandIns(files: readonly string[]): Work {
+  const latest = files
+    .map((file) => ({ file, modifiedMs: lstatSync(file).mtimeMs, copy: copyNumber(basename(file)) }))
+    .sort((a, b) => b.modifiedMs - a.modifiedMs || b.copy - a.copy)
+    .slice(0, MAX_FILES)
+  return new Map(latest.length > 0 ? [[INCIDENTS_FOLDER, new Map(latest.map(({ file }) => [file, file]))]] : [])
 }
 
 function isNamedAsHandIn(name: string): boolean {

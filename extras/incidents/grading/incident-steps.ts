@@ -7,26 +7,22 @@ import type { Incident } from '#incidents/incident.ts'
 
 /** The name of that lab. A delivery has its hand-ins under this name. */
 export const INCIDENTS_FOLDER = 'incidents'
-/** What decisions write in the place of a lab's number. */
-export const ALL_INCIDENTS = 'incident'
 
+/** The ids of the steps have it in the place of a lab's number. */
+const PREFIX = 'incident.'
 const POINTS = 10
 /** After all labs. */
 const LAB_NUMBER = 100
 
-export function isIncident(step: string): boolean {
-  return /^incident\.[1-9]\d?$/.test(step)
-}
-
 export function numberOfIncident(step: string): number {
-  return Number(step.slice(ALL_INCIDENTS.length + 1))
+  return Number(step.slice(PREFIX.length))
 }
 
 /** The one file of each step is named after its incident's id. @param numbers from 1 */
 export function labOfIncidents(all: readonly Incident[], numbers: Iterable<number>): Lab {
   const steps = [...numbers].map((number) => {
     const { id, title } = all[number - 1]!
-    return { id: `${ALL_INCIDENTS}.${number}`, title, points: POINTS, star: false, files: [id], tests: [], hints: [] }
+    return { id: `${PREFIX}${number}`, title, points: POINTS, star: false, files: [id], tests: [], hints: [] }
   })
   return { number: LAB_NUMBER, name: INCIDENTS_FOLDER, title: 'Incidents', steps, core: { steps: [], built: '' } }
 }
