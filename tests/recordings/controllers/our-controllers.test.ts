@@ -7,7 +7,7 @@
  * - It deletes the contents of a namespace as collections, and in 1.32 not the pods first.
  * - When a Deployment is rolled back, it writes the annotations of a ReplicaSet before it scales it.
  *
- * Usually, this file replays the largest group of scenarios for each subject, and `more-scenarios.test.ts` the others.
+ * Usually, this file replays the largest group of scenarios for each subject, and `small-scenario-groups.test.ts` the others.
  * After an intended change, UPDATE=1 replays all scenarios, and stores the new writes. Review them with `git diff`.
  */
 import { afterAll, describe, it } from 'vitest'

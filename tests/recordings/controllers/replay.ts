@@ -1,4 +1,4 @@
-/** Replays the recorded scenarios of `our-controllers.test.ts` and `more-scenarios.test.ts`. */
+/** Replays the recorded scenarios of `our-controllers.test.ts` and `small-scenario-groups.test.ts`. */
 
 import { expect } from 'vitest'
 import { startControllerManager } from '#controllers/given/controller-manager.ts'
