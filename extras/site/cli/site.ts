@@ -5,14 +5,14 @@
  *
  * If the folder has an earlier site, that site is replaced. Your own files in it stay, and are never overwritten.
  */
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { WrittenFiles } from '#course/written-files.ts'
+import { WRITTEN_FILES, WrittenFiles } from '#course/written-files.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createProgressLine } from '#terminal/progress-line.ts'
 import { refuseRepeatedOptions } from '#terminal/repeated-options.ts'
 import { UsageError } from '#terminal/usage-error.ts'
-import { findEarlierSite } from './earlier-site.ts'
 
 const OPTIONS = { out: { type: 'string' } } as const
 
@@ -21,7 +21,7 @@ export async function main(args: string[]): Promise<number> {
   refuseRepeatedOptions(args, OPTIONS)
   if (!out) throw new UsageError('Which folder? For example: npm run site -- --out ../guides')
   const folder = resolve(out)
-  const written = new WrittenFiles(folder, () => findEarlierSite(folder))
+  const written = new WrittenFiles(folder, () => refuseSiteWithoutList(folder))
   // Most folders with other pages have this one, and so are refused before the site is built.
   written.refuseToOverwrite(['index.html'])
   const progress = createProgressLine(process.stdout)
@@ -32,4 +32,13 @@ export async function main(args: string[]): Promise<number> {
   written.replace(files, () => true)
   console.log(`Open this page in a browser: ${join(folder, 'index.html')}`)
   return 0
+}
+
+/** Without the list, we cannot tell which pages are ours. An outdated one would stay, and it may show a solution. */
+function refuseSiteWithoutList(folder: string): [] {
+  if (!existsSync(join(folder, 'service-worker.js'))) return []
+  throw new UsageError(
+    `Nothing was overwritten. ${folder} has a site, but no readable ${WRITTEN_FILES}, which lists the files that ` +
+      'this command has written. Move your own files out of the folder, delete it, and run the command again.',
+  )
 }
