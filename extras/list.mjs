@@ -16,6 +16,7 @@
  * @property {string} [server] what `npm run guide -- --serve` starts
  * @property {string} [benchmarks] more names for `npm run bench`
  * @property {string} [generatedText] one more page for `npm run stubs` to keep current
+ * @property {AddedStepCheck} [stepCheck] one more check in `npm test -- --step 3.2`
  */
 
 /**
@@ -26,6 +27,13 @@
  * @property {string} before the kit's command that follows it in the help. Both are for the same readers
  * @property {boolean} [isCompiled] people wait for it every day, so it runs as a bundle
  * @property {boolean} [needsLabs] the installed package has no labs to work on, and refuses the command
+ */
+
+/**
+ * @typedef {object} AddedStepCheck
+ * @property {string} claim
+ * @property {string} folder the check applies to each step that has a file here, such as `3.2.yaml`
+ * @property {string} test
  */
 
 /** @type {readonly AddOn[]} */
@@ -84,5 +92,10 @@ export const ADD_ONS = [
     server: 'extras/site/cli/serve.ts',
     benchmarks: 'extras/site/tests/bench/benchmarks.ts',
     generatedText: 'extras/site/authoring/workshop-minutes.ts',
+    stepCheck: {
+      claim: 'The puzzle accepts only right repairs',
+      folder: 'extras/site/authoring/puzzles',
+      test: 'extras/site/authoring/puzzles.test.ts',
+    },
   },
 ]

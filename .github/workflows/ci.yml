@@ -27,10 +27,10 @@ jobs:
         # The arguments of .ci/run.
         run: >-
           ${{ fromJSON(github.event_name == 'pull_request'
-          && '["course", "components", "commands", "cluster", "pages", "checker", "windows"]'
+          && '["course", "components", "commands", "cluster", "checker", "lessons", "incidents", "site", "windows"]'
           || '["course --all --share 1/4", "course --all --share 2/4", "course --all --share 3/4",
-          "course --all --share 4/4", "components --all", "commands --all", "cluster --all", "pages --all",
-          "checker --all", "windows"]') }}
+          "course --all --share 4/4", "components --all", "commands --all", "cluster --all", "checker --all",
+          "lessons --all", "incidents --all", "site --all", "windows"]') }}
     name: ${{ matrix.run }}
     runs-on: ubuntu-24.04
     timeout-minutes: 180

@@ -1,5 +1,5 @@
 /** The settings in `.vscode` keep the answers out of sight, and kubectl away from other clusters. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { matchesGlob } from 'pathe'
 import { expect, it } from 'vitest'
@@ -12,18 +12,23 @@ function readSettings(name: string) {
 
 const settings = readSettings('settings.json')
 
-it.each([
+const FILES_WITH_ANSWERS = [
   'solutions/03-scheduler/queue.ts',
   'authoring/mutants/03-scheduler.yaml',
   'extras/site/authoring/puzzles/3.3.yaml',
   'labs/03-scheduler/lab.yaml',
   'extras/lessons/chapters/scheduler/01-bind.diff',
   'extras/lessons/chapters/scheduler/01-bind.md',
+  'extras/lessons/tests/shop/answers.ts',
   'extras/incidents/monday/manifest.ts',
   'extras/incidents/workloads/pending-pods/incident.ts',
   'kit/examples/shop/shop.yaml',
   'extras/site/saved-work/released-7865fecc.fixture.json',
-])('search leaves out the answers in %s', (path) => {
+]
+const isOfMissingAddOn = (path: string) =>
+  path.startsWith('extras/') && !existsSync(join(root, ...path.split('/').slice(0, 2)))
+
+it.each(FILES_WITH_ANSWERS.filter((path) => !isOfMissingAddOn(path)))('search leaves out the answers in %s', (path) => {
   const patterns = Object.keys(settings['search.exclude']).flatMap((pattern) => [pattern, `${pattern}/**`])
   expect(readFileSync(join(root, path), 'utf8')).not.toBe('')
   expect(patterns.some((pattern) => matchesGlob(path, pattern))).toBe(true)

@@ -1,8 +1,9 @@
 /** The files, commands and symbols in guides and other pages exist. */
 
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { COMMANDS } from '#cli/launch/command-list.mjs'
 import { helpOf } from '#cli/launch/help.mjs'
 import { isSupported, SUPPORTED } from '#cli/launch/node-version.mjs'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
@@ -12,6 +13,7 @@ import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { chapterFilesOf, experimentOf, readLabPages, readPage } from '#course/guides/guide-files.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { listFiles } from '#kit/system/file-tree.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
 import { escapeHtml } from '#pages/escape-html.ts'
@@ -34,8 +36,8 @@ const world: PageWorld = {
 /** The options that a script's help names. */
 function optionsOf(script: string): string[] {
   const [, command] = /start\.mjs (\w+)/.exec(script) ?? []
-  const file = ['ts', 'mjs'].map((ending) => join(root, `cli/${command}.${ending}`)).find(existsSync)
-  const help = file ? helpOf(file) : ''
+  const file = COMMANDS.find(({ name }) => name === command)?.file
+  const help = file ? helpOf(join(root, file)) : ''
   return help.match(/--[a-z][a-z-]*/g) ?? []
 }
 
@@ -79,7 +81,7 @@ describe('the other pages', () => {
     ...labs.flatMap(({ name }) => chapterFilesOf(root, name)),
     'kit/README.md',
     'kit/loading/README.md',
-    'extras/lessons/README.md',
+    ...listFiles(join(root, 'extras')).flatMap((path) => (path.endsWith('README.md') ? `extras/${path}` : [])),
     'kit/simulation/README.md',
     'tests/README.md',
     'tests/recordings/upstream/README.md',

@@ -1,10 +1,10 @@
 /**
  * Imports point one way, and never in a circle.
  *
- * `AREAS` has their order. Tests may import anything. Outside the checker and the cluster, files of one folder may
+ * `AREAS` has their order. Tests may import anything but an add-on that is not theirs. Outside the checker and the cluster, files of one folder may
  * import each other's types.
  */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
@@ -22,16 +22,18 @@ const AREAS = [
   'simulators',
   'testing',
   'simulation',
-  'incidents',
   'shop',
   'course',
   'pages',
   'tests',
   'checker',
+  'list',
+  'cli/launch',
   'cli/update',
   'cli/edition',
   'authoring',
   'cli',
+  'extras',
   'workshop',
 ]
 /** Released versions start these files by their paths. */
@@ -69,10 +71,18 @@ const LAYERS = {
 type LayeredArea = keyof typeof LAYERS
 const LAYERED_AREAS = Object.keys(LAYERS) as LayeredArea[]
 
+/** In these areas, a table of a README has the order of the folders. */
+const PAGE_AREAS = [
+  { area: 'kit/pages/', map: 'kit/README.md', heading: 'pages' },
+  { area: 'extras/site/', map: 'extras/site/README.md', heading: 'The folders' },
+].filter(({ area }) => existsSync(join(root, area)))
+const LIST = 'extras/list.mjs'
+
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
-const sources = ['kit', 'checker', 'cli', 'tests', 'authoring', 'solutions', 'labs']
-  .flatMap((folder) => listFiles(join(root, folder)).map((path) => `${folder}/${path}`))
-  .filter((path) => /\.(ts|mjs)$/.test(path) && !/^labs\/[^/]+\/(src|tests|lessons)\//.test(path))
+const withTests = ['kit', 'checker', 'cli', 'extras', 'tests', 'authoring', 'solutions', 'labs']
+  .flatMap((folder) => listFiles(join(root, folder), true).map((path) => `${folder}/${path}`))
+  .filter((path) => /\.(ts|mjs)$/.test(path) && !/^labs\/[^/]+\/(src|\.stubs)\//.test(path))
+const sources = withTests.filter((path) => !/\.test\.ts$|^labs\/[^/]+\/tests\//.test(path))
 const all = sources.flatMap((from) => graph.importsOf(from).map((each) => ({ from, ...each })))
 const imports = all.filter(({ isPackage, isDynamic }) => !isPackage && !isDynamic)
 
@@ -87,6 +97,17 @@ describe('imports', () => {
     const wrong = ofKit.filter(({ to }) => /^(cli|tests|authoring|checker)\//.test(to))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(sources.filter((path) => areaOf(path) === 'workshop')).toEqual(FORWARDING_FILES)
+  })
+
+  it('lead into an add-on only from that add-on and from the site, and to their list only from cli/', () => {
+    const ofAllFiles = withTests.flatMap((from) => graph.importsOf(from).map(({ to }) => ({ from, to })))
+    const wrong = ofAllFiles.filter(({ from, to }) => to.startsWith('extras/') && !mayImportExtra(from, to))
+    expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+    expect(ofAllFiles.filter(({ from }) => from === LIST)).toEqual([])
+    expect(mayImportExtra('extras/site/a.ts', 'extras/lessons/b.ts')).toBe(true)
+    expect(mayImportExtra('extras/lessons/a.ts', 'extras/incidents/b.ts')).toBe(false)
+    expect(mayImportExtra('tests/a.test.ts', 'extras/site/b.ts')).toBe(false)
+    expect(mayImportExtra('checker/a.ts', LIST)).toBe(false)
   })
 
   it('lead within the simulation only to the parts that kit/simulation/README.md allows', () => {
@@ -111,21 +132,21 @@ describe('imports', () => {
     expect(outside).toEqual(['checker/make-class.ts'])
   })
 
-  it('lead within kit/pages only upward in the table of kit/README.md, which lists every folder', () => {
-    const folders = documentedPageFolders()
-    const isOfPages = (path: string) => path.startsWith('kit/pages/')
+  it.each(PAGE_AREAS)('lead within $area only upward in the table of $map, which lists every folder', (pages) => {
+    const folders = documentedFolders(pages.map, pages.heading)
+    const isOfPages = (path: string) => path.startsWith(pages.area)
     const folderOf = (path: string) => dirname(path).split('/')[2] ?? ''
     expect(new Set(folders)).toEqual(new Set(sources.filter(isOfPages).map(folderOf).filter(Boolean)))
-    // A file directly in kit/pages gets -1, so all folders may import it.
+    // A file directly in the area gets -1, so all folders may import it.
     const rowOf = (path: string) => folders.indexOf(folderOf(path))
     const wrong = all.filter(({ from, to }) => isOfPages(from) && isOfPages(to) && rowOf(to) > rowOf(from))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
-  it('lead neither from steps to lessons nor back, and from what they share to neither', () => {
-    const sideOf = (path: string) => /^kit\/course\/(runner|lessons)\//.exec(path)?.[1]
-    const inCourse = imports.filter(({ from }) => areaOf(from) === 'course')
-    const wrong = inCourse.filter(({ from, to }) => sideOf(to) !== undefined && sideOf(to) !== sideOf(from))
+  it('lead from what steps and lessons share to no step', () => {
+    const isOfRunner = (path: string) => path.startsWith('kit/course/runner/')
+    const others = imports.filter(({ from }) => /^(kit\/course|extras\/lessons\/(engine|terminal|shop))\//.test(from))
+    const wrong = others.filter(({ from, to }) => isOfRunner(to) && !isOfRunner(from))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
@@ -141,7 +162,7 @@ describe('imports', () => {
   })
 
   it('lead to files that exist', () => {
-    const missing = imports.filter(({ to }) => !sources.includes(to))
+    const missing = imports.filter(({ to }) => !withTests.includes(to))
     expect(missing.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
@@ -188,7 +209,7 @@ describe('imports', () => {
 
   it('of development tools are only in the checks of the kit, because learners do not install them', () => {
     const tools = Object.keys(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).devDependencies)
-    const checks = /^(tests|kit\/testing|authoring\/gate|cli\/(bench|soak|compat))\b|\.fixture\./
+    const checks = /^(tests|kit\/testing|authoring\/gate|extras\/\w+\/tests|cli\/(bench|soak|compat))\b|\.fixture\./
     const loaded = new Set(
       graph.loadedBy(
         sources.filter((path) => !checks.test(path)),
@@ -219,6 +240,7 @@ describe('imports', () => {
 function areaOf(path: string): string {
   const [, lab] = /^(?:labs|solutions)\/(\d+)-/.exec(path) ?? []
   if (lab) return `lab ${Number(lab)}`
+  if (path === LIST) return 'list'
   const [top, folder] = path.split('/')
   if (top === 'kit') return folder!
   return AREAS.includes(`${top}/${folder}`) ? `${top}/${folder}` : top!
@@ -229,9 +251,15 @@ function mayImport(from: string, to: string): boolean {
   return from === to || (placeOf(to) !== -1 && placeOf(to) < placeOf(from))
 }
 
-function documentedPageFolders(): string[] {
-  const sections = readFileSync(join(root, 'kit/README.md'), 'utf8').split(/^## /m)
-  const section = sections.find((text) => text.startsWith('pages'))!
+function mayImportExtra(from: string, to: string): boolean {
+  if (to === LIST) return from.startsWith('cli/')
+  const addOnOf = (path: string) => /^extras\/(\w+)\//.exec(path)?.[1]
+  return addOnOf(from) === 'site' || addOnOf(from) === addOnOf(to)
+}
+
+function documentedFolders(map: string, heading: string): string[] {
+  const sections = readFileSync(join(root, map), 'utf8').split(/^## /m)
+  const section = sections.find((text) => text.startsWith(heading))!
   return [...section.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, folder]) => folder!)
 }
 

@@ -5,9 +5,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gitHubAnchorOf, type Lab } from '#course/catalog.ts'
-import { RECORD_FILE } from '#lessons/engine/record.ts'
 import { LAB_OF } from '#loading/lab-of.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
+
+/** These files exist only once a learner has begun a lesson. */
+const CREATED_LATER = ['labs/lesson-record.json', SHOP_MANIFEST]
 
 export interface PageWorld {
   readonly root: string
@@ -34,11 +36,10 @@ function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   // A relative import begins at the learner's file, so its link says where it leads.
   const prose = withoutCode(page).replace(/\[`\.[^`]+`\]\(/g, '[](')
   const paths = codeSpans(prose).filter((span) =>
-    /^(src|tests|kit|labs|solutions|checker|cli|authoring|docs|#kit|#\w+\/given|\.\.?)\/[\w./-]+$/.test(span),
+    /^(src|tests|kit|labs|solutions|checker|cli|extras|authoring|docs|#kit|#\w+\/given|\.\.?)\/[\w./-]+$/.test(span),
   )
-  // The record and the shop's manifest exist only once a learner has begun a lesson.
   return paths
-    .filter((span) => span !== RECORD_FILE && span !== SHOP_MANIFEST)
+    .filter((span) => !CREATED_LATER.includes(span))
     .filter(
       (span) =>
         ![root, join(root, dirname(path).replace(/\/guide$/, ''))].some((place) =>

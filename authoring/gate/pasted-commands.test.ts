@@ -1,35 +1,17 @@
 /** The gate for pasting: the commands of all pages work as they stand, in bash and in the zsh of a Mac. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { COMMANDS } from '#cli/launch/command-list.mjs'
 import { helpOf } from '#cli/launch/help.mjs'
-import { readTranscript } from '#course/guides/transcript.ts'
-import { INCIDENTS } from '#incidents/list.ts'
-import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { packedFiles } from './packed-files.ts'
+import { blocksIn, commandsIn, SHELL } from './page-commands.ts'
 import { blockingCommands, givesFlagToNpm, pasteProblems } from './paste-problems.ts'
-
-const FENCED = /^ *```(\w*).*\n([\s\S]*?)^ *```$/gm
-const COMMAND_SPAN = /(?<=`)(?:kubectl|npm|npx|git|etcdctl|docker|curl) [^`]*(?=`)/g
-/** A block without a language has commands, too. Other text goes into a block of the language `text`. */
-const SHELL = /^(sh|bash)?$/
 
 const pages = packedFiles(root)
   .filter((path) => path.endsWith('.md'))
   .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }))
-
-function blocksIn(markdown: string, languages: RegExp): string[] {
-  return [...markdown.matchAll(FENCED)].filter(([, language]) => languages.test(language!)).map(([, , text]) => text!)
-}
-
-function commandsIn(markdown: string): string[] {
-  const typed = blocksIn(markdown, /^console$/)
-    .flatMap(readTranscript)
-    .map(({ commandLines }) => commandLines.join('\n'))
-  const spans = markdown.replace(FENCED, '').replaceAll('\n', ' ').match(COMMAND_SPAN) ?? []
-  return [...blocksIn(markdown, SHELL), ...typed, ...spans]
-}
 
 function inAllPages(find: (markdown: string) => string[]): string[] {
   return pages.flatMap(({ path, text }) => find(text).map((found) => `${path}: ${found}`))
@@ -51,19 +33,9 @@ it('shows no flag without the -- before it', () => {
 })
 
 it('has no help text whose -- can be left out while a later flag stays', () => {
-  const commands = readdirSync(join(root, 'cli')).filter((name) => /\.(ts|mjs)$/.test(name))
-  const usages = commands.flatMap((name) => helpOf(join(root, 'cli', name)).match(/npm (run|start|test) .*/g) ?? [])
+  const usages = COMMANDS.flatMap(({ file }) => helpOf(join(root, file)).match(/npm (run|start|test) .*/g) ?? [])
   expect(usages).toContainEqual(expect.stringContaining('[-- --again]'))
   expect(usages.filter((usage) => /\[-- [^[\]]*\] \[-/.test(usage))).toEqual([])
-})
-
-it.each(INCIDENTS)('shows no such command in the hints and the debrief of $id', (incident) => {
-  for (const cause of incident.causes) {
-    const { hints, debrief, repairs } = scenarioOf(incident, seedFor(incident, cause)).scenario
-    const shownRepair = Object.values(repairs).slice(0, 1)
-    const commands = [...hints.flatMap(commandsIn), ...debrief.path.map(({ command }) => command), ...shownRepair]
-    expect(commands.flatMap(pasteProblems), cause).toEqual([])
-  }
 })
 
 it('ends a block after a command that runs until Ctrl-C', () => {

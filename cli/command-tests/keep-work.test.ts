@@ -1,18 +1,16 @@
 /**
- * `import` and `reset` keep the work that they are not about. The real commands run in a fresh copy of the kit.
+ * `npm run reset` keeps the work that it is not about. The real command runs in a fresh copy of the kit.
  *
  * @module-tag slow
  * @module-tag own-process
  */
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { zipSync } from 'fflate'
 import { afterAll, describe, expect, it } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
-import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
 import { hashKit } from '#course/runner/session/result-cache.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import { createPristineTree, readKitParts } from '../../checker/judge/pristine-tree.ts'
 
@@ -25,24 +23,6 @@ afterAll(remove)
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 
 describe('a folder with work', { timeout: 0 }, () => {
-  it('keeps the written functions and their helpers when an older download is imported', async () => {
-    const begun = [...readReleasedStubs(LAB, 'd796a670')].map(([path, text]) => [path, `${text}// mine\n`] as const)
-    writeFiles(join(root, 'download', SRC), begun)
-    expect((await runCommand(['import', join(root, 'download')], root)).exitCode).toBe(0)
-    const files = readFiles(join(root, SRC))
-    expect(partsToWrite(files).sort()).toEqual(partsToWrite(kit.stubs.get(LAB)!.files).sort())
-    expect([...files.values()].join()).toContain('function relates')
-    expect(files.get('mvcc/versions.ts')).toContain('// mine')
-  })
-
-  it('only counts the many files of a zip that lie outside src', async () => {
-    const given = Array.from({ length: 30 }, (_, at) => [`labs/${LAB}/given/${at}.ts`, Buffer.from('// given')])
-    const own = { [`${SRC}/helper.ts`]: Buffer.from('// mine'), [`${SRC}/binary.ts`]: Buffer.from('\0') }
-    writeFileSync(join(root, 'labs.zip'), zipSync({ ...Object.fromEntries(given), ...own }))
-    const { stdout } = await runCommand(['import', join(root, 'labs.zip')], root)
-    expect(stdout.match(/Not taken: \S+/g)).toEqual([`Not taken: ${SRC}/binary.ts`, 'Not taken: 30'])
-  })
-
   it('resets one step and its hints, and keeps another step in the same file', async () => {
     const file = `${SRC}/mvcc/versions.ts`
     const solved = read(`solutions/${LAB}/mvcc/versions.ts`)
@@ -64,13 +44,6 @@ describe('a folder with work', { timeout: 0 }, () => {
     await runCommand(['reset', '1.7'], root)
     expect(unwrittenParts(read(file))).toHaveLength(1)
     expect(readFileSync(join(root, file)).includes(comment)).toBe(true)
-  })
-
-  it('imports a file with bytes that are not UTF-8 as it is', async () => {
-    const helper = Buffer.from('// Größe\nexport const size = 1\n', 'latin1')
-    writeFiles(join(root, 'older', SRC), [['size.ts', helper]])
-    await runCommand(['import', join(root, 'older')], root)
-    expect(readFileSync(join(root, SRC, 'size.ts'))).toEqual(helper)
   })
 
   it('resets nothing if more than one thing is named', async () => {

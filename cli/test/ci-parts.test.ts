@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { ADD_ONS } from '#extras/list.mjs'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { readTestFiles } from '#testing/test-tags.ts'
@@ -9,6 +10,7 @@ import { CI_PARTS, FOLDERS_OF_PART, partOf } from './ci-parts.ts'
 const read = (path: string) => readFileSync(join(repositoryRoot, path), 'utf8')
 const ofLabs = listFiles(join(repositoryRoot, 'labs'), true).filter((path) => /^[^/]+\/tests\/.*\.test\.ts$/.test(path))
 const files = [...readTestFiles(repositoryRoot).map(({ path }) => path), ...ofLabs.map((path) => `labs/${path}`)]
+const isOfAddOn = (path: string) => ADD_ONS.some(({ folder }) => path === `${folder}/`)
 const ALL_PARTS = [...CI_PARTS, 'windows']
 
 it.each([
@@ -21,9 +23,11 @@ it.each([
 })
 
 it('each test file has a part, and each folder of a part has test files', () => {
-  expect(new Set(files.map(partOf))).toEqual(new Set(CI_PARTS))
+  expect(() => files.map(partOf)).not.toThrow()
   expect(() => partOf('kit/new/a.test.ts')).toThrow('belongs to no part')
-  const folders = Object.values(FOLDERS_OF_PART).flat()
+  const folders = Object.values(FOLDERS_OF_PART)
+    .flat()
+    .filter((folder) => !folder.startsWith('extras/') || isOfAddOn(folder))
   expect(folders.filter((folder) => !files.some((path) => path.startsWith(folder)))).toEqual([])
 })
 

@@ -7,11 +7,13 @@ import { UsageError } from '#terminal/usage-error.ts'
 /** A file belongs to the part that names the longest beginning of its path. */
 export const FOLDERS_OF_PART = {
   course: ['authoring/', 'kit/course/', 'tests/guides/', 'tests/small/'],
-  components: ['labs/', 'tests/', 'kit/core/', 'kit/simulation/', 'kit/simulators/', 'kit/shop/'],
-  commands: ['cli/', 'kit/loading/', 'kit/terminal/', 'kit/testing/', 'tests/commands/'],
+  components: ['labs/', 'tests/', 'kit/core/', 'kit/simulation/', 'kit/simulators/'],
+  commands: ['cli/', 'kit/loading/', 'kit/pages/', 'kit/terminal/', 'kit/testing/', 'tests/commands/'],
   cluster: ['kit/cluster/', 'cli/cluster/', 'cli/finale/', 'cli/own-code/', 'cli/up/'],
-  pages: ['kit/pages/', 'extras/'],
   checker: ['checker/', 'cli/checker/'],
+  lessons: ['extras/lessons/'],
+  incidents: ['extras/incidents/'],
+  site: ['extras/site/'],
 } as const satisfies Record<string, readonly string[]>
 
 export type CiPart = keyof typeof FOLDERS_OF_PART

@@ -13,8 +13,3 @@ it('finds a tool that only a helper names', () => {
   const file = 'tests/apiserver/kubectl/discovery.wire.test.ts'
   expect(neededTools([file], ['docker', 'kubectl'])).toEqual(['kubectl'])
 })
-
-it('finds the browsers of a test that takes them from their list', () => {
-  const file = 'tests/simulation/engines.wire.test.ts'
-  expect(neededTools([file], ['docker', 'chromium', 'firefox-esr'])).toEqual(['chromium', 'firefox-esr'])
-})

@@ -1,9 +1,11 @@
 /** What `npm test -- --step 5.4` runs and reports: the step's own tests, and the gates that apply to the step. */
+
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TestModule } from 'vitest/node'
 import type { Lab, Step } from '#course/catalog.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
+import { ADD_ONS, type AddedStepCheck } from '#extras/list.mjs'
 
 export interface StepCheck {
   readonly claim: string
@@ -25,7 +27,6 @@ export function ownTestsOf(lab: Lab, step: Step): StepCheck {
 
 export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
   const { id } = step
-  const puzzle = `extras/site/authoring/puzzles/${id}.yaml`
   const checks: StepCheck[] = [
     {
       claim: 'The stubs and guides are current, and the mutants are well formed',
@@ -72,11 +73,7 @@ export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
       files: [gate('figures')],
       advice: `Run npm run stubs -- ${lab.number}. If the failure stays, correct the demo or its mutant.`,
     },
-    {
-      claim: 'The puzzle accepts only right repairs',
-      files: existsSync(join(root, puzzle)) ? [gate('puzzles')] : [],
-      advice: `Run npm run stubs -- ${lab.number}. If the failure stays, correct ${puzzle}.`,
-    },
+    ...ADD_ONS.flatMap(({ stepCheck }) => (stepCheck ? addedCheck(root, lab, step, stepCheck) : [])),
     {
       claim: 'Work from earlier releases still passes and type-checks',
       files: [gate('released-steps'), gate('released-work')],
@@ -89,6 +86,15 @@ export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
     },
   ]
   return checks.filter(({ files }) => files.length > 0)
+}
+
+function addedCheck(root: string, lab: Lab, { id }: Step, { claim, folder, test }: AddedStepCheck): StepCheck {
+  const file = `${folder}/${id}.yaml`
+  return {
+    claim,
+    files: existsSync(join(root, file)) ? [test] : [],
+    advice: `Run npm run stubs -- ${lab.number}. If the failure stays, correct ${file}.`,
+  }
 }
 
 /** A file that has not run counts as failed. */

@@ -9,18 +9,13 @@
  * @module-tag own-process
  */
 
-import { spawn } from 'node:child_process'
-import { randomBytes } from 'node:crypto'
-import { existsSync, readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { outsideOfTests } from '#authoring/gate/command-line.ts'
+import { expect, it, onTestFinished } from 'vitest'
+import { beginFirstDay } from '#authoring/gate/first-day.ts'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
-import { INCIDENTS } from '#incidents/list.ts'
-import { scenarioOf, seedFor } from '#incidents/start.ts'
 import type { Deployment, Pod } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -28,8 +23,7 @@ import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { isAlive } from '#kit/system/processes.ts'
-import { readRecord } from '#lessons/engine/record-file.ts'
-import { createLearnersCopy, leaveJunkFiles } from '#tests/testing/learners-copy.ts'
+import { leaveJunkFiles } from '#tests/testing/learners-copy.ts'
 import { watchedCluster } from '#tests/testing/watched-cluster.ts'
 import type { SubmissionGrade } from '../../checker/shared/results.ts'
 
@@ -39,71 +33,7 @@ const RIGHT_QUEUE = readFileSync(join(repositoryRoot, 'solutions/03-scheduler/qu
 /** The checker may give a submission that hangs two attempts of two minutes. */
 const GRADING_TIMEOUT_MS = 600_000
 
-/** As on a Mac, the commands reach the temporary folder through a link. Windows does not read TMPDIR. */
-const TMPDIR = join(tmpdir(), `link-${randomBytes(4).toString('hex')}`)
-
-let root: string
-beforeAll(() => {
-  root = createLearnersCopy()
-  if (process.platform !== 'win32') symlinkSync(tmpdir(), TMPDIR)
-})
-afterAll(() => {
-  if (process.platform !== 'win32') unlinkSync(TMPDIR)
-  rmSync(root, { recursive: true, force: true, maxRetries: 10 })
-})
-
-const read = (path: string) => readFileSync(join(root, path), 'utf8')
-
-function environment(): NodeJS.ProcessEnv {
-  // `down` looks for containers, and must leave those of the machine's engine alone.
-  return { ...outsideOfTests(), TMPDIR, NO_COLOR: '1', DOCKER_HOST: `unix://${join(root, 'no-engine')}` }
-}
-
-/** As `npm run` starts a command. */
-function start(...args: string[]) {
-  const child = spawn(process.execPath, ['cli/start.mjs', ...args], { cwd: root, env: environment() })
-  let stdout = ''
-  let output = ''
-  child.stdout.on('data', (text) => (stdout += text))
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
-  const exitCode = new Promise((resolve) => child.on('close', resolve))
-  return {
-    type: (line: string) => child.stdin.write(`${line}\n`),
-    output: () => output,
-    /** Ends the input, and waits for one of these exit codes. Resolves with the standard output. */
-    async endsWith(...expected: number[]): Promise<string> {
-      child.stdin.end()
-      const actual = await exitCode
-      expect(expected, `${args.join(' ')}\n${output}`).toContain(actual)
-      return stdout
-    },
-  }
-}
-
-it('passes a lesson', async () => {
-  const lesson = start('lesson')
-  lesson.type('1')
-  await expect.poll(lesson.output).toContain(`Write in ${SCHEDULER}`)
-  const firstLine = read(SCHEDULER).replace('// Your first line goes here.', "await bind(pod, 'node-1')")
-  writeFileSync(join(root, SCHEDULER), firstLine)
-  await expect.poll(() => readRecord(root, 'scheduler-1').passed).toBe(true)
-  await lesson.endsWith(0)
-})
-
-it('passes a shop lesson', { tags: 'not-sampled' }, async () => {
-  const takeCheckpoint = start('lesson', 'scheduler-loop')
-  for (const line of ['1', 'c']) takeCheckpoint.type(line)
-  await takeCheckpoint.endsWith(0)
-
-  const shop = start('lesson', 'shop-open')
-  shop.type('kubectl apply -f shop.yaml')
-  await expect.poll(shop.output).toContain('created')
-  const manifest = '.lab/shop/shop-open/shop.yaml'
-  writeFileSync(join(root, manifest), read(manifest).replace('replicas: 1', 'replicas: 3'))
-  shop.type('kubectl apply -f shop.yaml')
-  await expect.poll(() => readRecord(root, 'shop-open').passed).toBe(true)
-  await shop.endsWith(0)
-})
+const { root, read, environment, start } = beginFirstDay()
 
 it('passes a step, and resets it', async () => {
   const stub = read(QUEUE)
@@ -115,17 +45,6 @@ it('passes a step, and resets it', async () => {
   await start('lab', '3.1').endsWith(0)
   await start('reset', '3').endsWith(0)
   expect(read(QUEUE)).toBe(stub)
-})
-
-it('solves an incident', { tags: 'not-sampled' }, async () => {
-  const incident = INCIDENTS.find(({ id }) => id === 'pending-pods')!
-  const seed = seedFor(incident, 'taint')
-  const [repair] = Object.values(scenarioOf(incident, seed).scenario.repairs)
-  await start('incident', `${INCIDENTS.indexOf(incident) + 1}`, '--seed', `${seed}`).endsWith(0)
-  onTestFinished(async () => void (await start('incident', 'stop').endsWith(0)))
-  await start('incident', 'check').endsWith(1)
-  await start('incident', 'run', repair!).endsWith(0)
-  await start('incident', 'check').endsWith(0)
 })
 
 /** Starts a cluster with simulated containers, and stops it when the test has ended. */

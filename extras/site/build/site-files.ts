@@ -32,7 +32,7 @@ import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
 import { withPuzzle } from '../puzzle/chapter-puzzle.ts'
 import { puzzleScripts, switchPuzzleScripts } from '../puzzle/puzzle-scripts.ts'
-import { readPuzzles } from '../puzzle/read-puzzles.ts'
+import { hasPuzzles, readPuzzles } from '../puzzle/read-puzzles.ts'
 import { readTrail } from '../puzzle/trail.ts'
 import { trailPages, trailSections } from '../puzzle/trail-pages.ts'
 import { switchesScripts } from '../switches/switches-scripts.ts'
@@ -53,7 +53,7 @@ const NO_SUCH_PAGE = `<article>
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const catalog = readCatalog(root)
   const pages = readGuidePages(root)
-  const book = readBook(root, catalog, pages)
+  const book = readBook(root, catalog, pages, hasPuzzles(root))
   const addresses = readAddresses(root)
   const puzzles = readPuzzles(root, catalog)
   const render = createRenderer(

@@ -24,11 +24,16 @@ interface MutantEntry extends Edit {
   readonly demo?: boolean
 }
 
+export const PUZZLES_FOLDER = 'extras/site/authoring/puzzles'
 const IMPORT = "import { required, yourLines } from './your-lines.ts'"
+
+export function hasPuzzles(root: string): boolean {
+  return existsSync(join(root, PUZZLES_FOLDER))
+}
 
 export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] {
   const read = (path: string) => parseYaml(readFileSync(join(root, path), 'utf8'))
-  const fileOf = (step: string) => `extras/site/authoring/puzzles/${step}.yaml`
+  const fileOf = (step: string) => `${PUZZLES_FOLDER}/${step}.yaml`
   return labs.flatMap((lab) => {
     const steps = lab.steps.filter(({ id }) => existsSync(join(root, fileOf(id))))
     if (steps.length === 0) return []

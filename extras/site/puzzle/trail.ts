@@ -1,4 +1,5 @@
 /** The trail: all puzzles, with code or with switches, in the order of `extras/site/authoring/puzzles/trail.yaml`. */
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
@@ -6,6 +7,7 @@ import { figuresIn, readRecording } from '#course/switches/blocks.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import type { Puzzle, SwitchPuzzle } from './puzzle.ts'
 import type { PuzzleSource } from './read-puzzles.ts'
+import { PUZZLES_FOLDER } from './read-puzzles.ts'
 
 /** The fields that the file of every puzzle has. All but the title are Markdown. */
 interface TrailTexts {
@@ -45,8 +47,7 @@ export function puzzlePage({ id }: TrailStop): string {
 /** Empty in an edition. */
 export function readTrail(root: string, sources: readonly PuzzleSource[]): Trail {
   if (sources.length === 0) return []
-  const read = (name: string) =>
-    parseYaml(readFileSync(join(root, `extras/site/authoring/puzzles/${name}.yaml`), 'utf8'))
+  const read = (name: string) => parseYaml(readFileSync(join(root, `${PUZZLES_FOLDER}/${name}.yaml`), 'utf8'))
   const levels = Object.entries(read('trail') as object) as [Level, string[]][]
   return levels.flatMap(([level, ids]) =>
     ids.map((id) => {

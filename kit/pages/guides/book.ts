@@ -36,7 +36,7 @@ export interface Book {
   /** The index, unless this copy of the kit lacks it. */
   readonly appendices: readonly BookPage[]
   readonly routes: Routes
-  /** An edition has none. */
+  /** Only the site has them, and not that of an edition. */
   readonly hasPuzzles: boolean
 }
 
@@ -47,7 +47,7 @@ const WORDS_PER_MINUTE = 200
 const SWITCHES = /^<figure class="switches.*/gm
 const TAG_OR_ADDRESS = /<[!/a-z][^<>\n]*>|\]\([^()\s]*\)/g
 
-export function readBook(root: string, labs: readonly Lab[], guides: readonly GuidePage[]): Book {
+export function readBook(root: string, labs: readonly Lab[], guides: readonly GuidePage[], hasPuzzles = false): Book {
   const twins = guides.filter((page) => labs.some((lab) => isOfLab(page, lab))).map(twinOf)
   const routes = readRoutes(root, labs)
   const pages = routes.path.map((stop) => pageOfStop(root, stop, twins))
@@ -57,7 +57,7 @@ export function readBook(root: string, labs: readonly Lab[], guides: readonly Gu
     extensions: twins.filter((twin) => !pages.some(({ file }) => file === twin.file)),
     appendices: existsSync(join(root, INDEX.source)) ? [pageOfStop(root, INDEX, twins)] : [],
     routes,
-    hasPuzzles: existsSync(join(root, 'extras/site/authoring/puzzles')),
+    hasPuzzles,
   }
 }
 

@@ -16,10 +16,10 @@ import { computedModules } from '#pages/linker/computed-modules.ts'
 import { BROWSERS } from '#testing/browsers.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
-import { run } from './fixed-run.ts'
+import { run } from '#tests/simulation/fixed-run.ts'
 
 const FIXED_RUN = 'tests/simulation/fixed-run.ts'
-const LATE_REJECTION = 'tests/simulation/late-rejection.ts'
+const LATE_REJECTION = 'extras/site/workers/late-rejection.fixture.ts'
 const manifests = ['hello', 'stateful-set', 'daemon-set', 'sidecar']
   .map((name) => readFileSync(join(root, `kit/examples/${name}.yaml`), 'utf8'))
   .join('\n---\n')
