@@ -72,7 +72,7 @@ it('finds questions that can be guessed without reading them, and an answer with
 })
 
 it('no checkpoint has a type error', () => {
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../../tsconfig.json', include: ['.'] }))
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.json', include: ['.'] }))
   // On Windows, the programs in node_modules/.bin start only in a shell.
   const tsc = join(root, 'node_modules/typescript/bin/tsc')
   const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', folder], { encoding: 'utf8' })

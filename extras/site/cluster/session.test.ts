@@ -163,7 +163,9 @@ it('names only functions that a step has', () => {
   const written = readCatalog().flatMap(({ name }) =>
     generateStubTree(repositoryRoot, name).tasks.map(({ symbol }) => symbol),
   )
-  const source = ['describe-mark.ts', 'explain.ts'].map((file) => readFileSync(new URL(file, import.meta.url), 'utf8'))
+  const source = ['../../../kit/pages/simulated-run/describe-mark.ts', 'explain.ts'].map((file) =>
+    readFileSync(new URL(file, import.meta.url), 'utf8'),
+  )
   const named = [
     ...source.join('').matchAll(/(?:symbol: (?:card && )?|ofKubelet\(|(?:er|or)', |^ {2}[A-Z]\w+: )'(\w+)'/gm),
   ]
