@@ -11,11 +11,6 @@ import { NOTE_FILE } from '#course/passes/pass-note.ts'
 import { handInReminder, remindOfNotes } from '#course/passes/reminder.ts'
 import { VERSION_FILE } from '#incidents/kit-version.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
-import type { Lesson } from '#lessons/engine/lesson.ts'
-import type { ChapterWithCode } from '#lessons/engine/lesson-file.ts'
-import { LessonFlow } from '#lessons/engine/lesson-flow.ts'
-import type { Played } from '#lessons/engine/played.ts'
-import { folderWorkplace } from '#lessons/terminal/folder-workplace.ts'
 import { finalGrade } from './grade/final-grade.ts'
 import { describeDelivery } from './grade/grade.ts'
 import { openStore } from './grade/store.ts'
@@ -104,36 +99,6 @@ describe('a pass note', () => {
     expect((await handIn(files)).passedAtHome).toEqual(['3.1'])
   })
 
-  it.each([
-    { isLast: true, whose: 'own', failure: undefined, noted: ['3.13'] },
-    { isLast: true, whose: 'own', failure: { message: 'no pod is bound' }, noted: undefined },
-    { isLast: true, whose: 'after', failure: undefined, noted: undefined },
-    { isLast: false, whose: 'own', failure: undefined, noted: undefined },
-  ] as const)(
-    "comes only from one's own pass of a chapter's last lesson: %j",
-    async ({ isLast, whose, failure, noted }) => {
-      const told = vi.spyOn(console, 'error').mockImplementation(() => {})
-      onTestFinished(() => told.mockRestore())
-      const root = newFolder()
-      const file = `${SRC}small-scheduler.ts`
-      writeFiles(root, [[file, '// mine\r\n']])
-      const question = { text: 'Why?', answers: [] }
-      const lesson = { id: 'bind', number: 1, kind: 'write', isLast, question, alsoPasses: [] } as unknown as Lesson
-      const chapter = { lab: lab.name, step: '3.13', file, lessons: [lesson] }
-      const data = {
-        chapter,
-        stub: '',
-        checkpoints: ['', '// mine\n'],
-        hunts: {},
-        given: {},
-      } as unknown as ChapterWithCode
-      const workplace = folderWorkplace(root, data, lesson, () => {})
-      await new LessonFlow(data, lesson, workplace, async () => ({ run: { failure } }) as Played).play(whose)
-      expect((await handIn(Object.fromEntries(readFiles(root)), 'ann/')).passedAtHome).toEqual(noted)
-      expect(told).toHaveBeenCalledTimes(noted ? 1 : 0)
-    },
-  )
-
   it('comes with a reminder, until Git tracks it and all helper files', () => {
     const root = newFolder()
     writeFiles(join(root, SRC), Object.entries(CODE))
@@ -208,7 +173,7 @@ describe('a step that fails in the checker', () => {
     const about = { ...describeDelivery(await handIn(files)), id: 'ann' }
     const grade = { ...about, status: 'graded', points: 0, maxPoints: 10, labs: graded } as const
     const final = finalGrade(grade, decisions)
-    const toTeacher = classPage([{ grade, final }], { groups: 0, checkpoints: 0 })
+    const toTeacher = classPage([{ grade, final }], { groups: 0 })
     return { final, toTeacher, toStudent: studentText(grade, final).replace(/\s+/g, ' ') }
   }
   const grade = async (...args: Parameters<typeof report>) => (await report(...args)).final
@@ -288,7 +253,7 @@ describe('a stored result of code that passes only at home', () => {
   it('keeps the seed of its step, and needs a look, if 5ddb6d13 has stored it', () => {
     const grade = storedBy('5ddb6d13')
     expect(grade.labs[0]!.steps[0]!.seed).toBe(4058270029)
-    const page = classPage([{ grade, final: finalGrade(grade) }], { groups: 0, checkpoints: 0 })
+    const page = classPage([{ grade, final: finalGrade(grade) }], { groups: 0 })
     expect(page).toContain('3.1 fails here. It passed at home')
   })
 

@@ -90,7 +90,6 @@ import { tryHiddenTests } from '../checker/grade/try-hidden-tests.ts'
 import { setAsideDeepFiles } from '../checker/intake/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../checker/intake/deliveries.ts'
 import { fingerprintOf } from '../checker/intake/fingerprint.ts'
-import { withLessonHistory } from '../checker/intake/lesson-history.ts'
 import { hashOfHidden, isHidden, visibleIdOf } from '../checker/judge/hidden-tests.ts'
 import { judgeSubmission } from '../checker/judge/judge-submission.ts'
 import { podIsolation, processIsolation } from '../checker/judge/sandbox/isolate.ts'
@@ -127,7 +126,7 @@ export async function main(args: string[], standIns: StandIns = {}): Promise<num
 
 async function check(values: Flags, standIns: StandIns): Promise<number> {
   const task = await readTask(values)
-  const { handIns, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
+  const { handIns, tutorial, catalog, labs, steps, narrowed, hidden, seconds, workers, seed, answering, roster } = task
   const out = values.out && resolve(values.out)
   if (out) ignoreNewResults(out)
 
@@ -146,6 +145,7 @@ async function check(values: Flags, standIns: StandIns): Promise<number> {
       labs: catalog,
       steps: handIns ? undefined : steps,
       handIns: handIns?.search,
+      recordFile: tutorial?.recordFile,
       scratch,
       results: out,
       assignment: values.assignment,
@@ -153,10 +153,9 @@ async function check(values: Flags, standIns: StandIns): Promise<number> {
     const isOneStudent = values.format in FORMATS_OF_ONE
     const stored = isOneStudent ? [] : store?.readAll()
     const received = await receive(paths, { ...search, isOneStudent, stored, roster, owners, groups, students })
-    const delivered = handIns
-      ? handIns.choose(received, roster)
-      : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
-    const history = readHistory(out)
+    const usable = handIns ? handIns.choose(received, roster) : setAsideDeepFiles(received, labs)
+    const delivered = tutorial?.readRecords(usable, labs) ?? usable
+    const history = readHistory(out, tutorial)
     const uploads = new Map(delivered.map((delivery) => [delivery.student.id, fingerprintOf(delivery, catalog, steps)]))
     const all = delivered.map((delivery) => withFirstTime(delivery, uploads.get(delivery.student.id)!, history))
     const named = chooseStudents(all, values.only)
@@ -231,7 +230,9 @@ async function check(values: Flags, standIns: StandIns): Promise<number> {
       store,
       again: judgesAgain && isChosen,
       decisions,
-      partial: stepsWithJudgedParts(root, labs, decisions, out !== undefined),
+      partial: stepsWithJudgedParts(labs, decisions, out !== undefined).filter((id) => !tutorial?.steps.includes(id)),
+      tutorial,
+      tutorialJudge: tutorial?.judge,
       progress,
       ...handIns?.judging,
       ...standIns,

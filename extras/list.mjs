@@ -12,6 +12,7 @@
  * @property {readonly AddedCommand[]} commands
  * @property {string} [chapters] the chapters in which one writes a step, for `npm run lab` and `npm run reset`
  * @property {string} [offer] a line at the end of the overview of `npm run lab`
+ * @property {string} [tutorial] tells the checker how far students have come in a step: see `checker/add-ons/tutorial.ts`
  * @property {string} [handIns] grades what `npm run checker -- --incident` asks for: see `checker/add-ons/hand-ins.ts`
  * @property {string} [server] what `npm run guide -- --serve` starts
  * @property {string} [benchmarks] more names for `npm run bench`
@@ -56,6 +57,7 @@ export const ADD_ONS = [
       },
     ],
     chapters: 'extras/lessons/cli/chapters.ts',
+    tutorial: 'extras/lessons/grading/tutorial.ts',
   },
   {
     folder: 'extras/incidents',

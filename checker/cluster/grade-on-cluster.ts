@@ -106,6 +106,7 @@ class ClusterRun {
   }
 
   readonly judgeSubmission: typeof judgeSubmission = ({ labs }, chosen, options, judged) => {
+    const { partial, tutorialJudge } = options
     const { signal: _, ...bounds } = options.bounds
     const files = [...labs].flatMap(([lab, texts]) =>
       [...texts].map(([path, text]) => [`labs/${lab}/src/${path}`, text] as const),
@@ -114,7 +115,7 @@ class ClusterRun {
     const hidden = options.parts.hidden ? readHiddenTests(options.parts.hidden) : undefined
     return new Promise((resolve, reject) => {
       const end = (error?: Error) => (error ? reject(error) : resolve())
-      this.#tasks.add({ request: { files, hidden, steps, bounds, partial: options.partial }, judged, end })
+      this.#tasks.add({ request: { files, hidden, steps, bounds, partial, tutorialJudge }, judged, end })
     })
   }
 

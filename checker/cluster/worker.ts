@@ -35,6 +35,8 @@ export interface JudgeRequest {
   readonly steps: readonly string[]
   /** Those of them that give partial credit. */
   readonly partial?: readonly string[] | undefined
+  /** A path in the kit, which is the same in the image. */
+  readonly tutorialJudge?: string | undefined
   readonly bounds: Omit<Bounds, 'signal'>
 }
 
@@ -70,7 +72,8 @@ for (;;) {
 process.kill(1, 'SIGUSR1')
 process.exit(0)
 
-async function judge({ files, hidden, steps, partial, bounds }: JudgeRequest): Promise<WorkerMessage['ended']> {
+async function judge(request: JudgeRequest): Promise<WorkerMessage['ended']> {
+  const { files, hidden, steps, partial, tutorialJudge, bounds } = request
   const folder = writeTexts(files)
   const tests = hidden && writeTexts(hidden)
   const catalog = readCatalog()
@@ -96,6 +99,7 @@ async function judge({ files, hidden, steps, partial, bounds }: JudgeRequest): P
     labs,
     bounds,
     partial,
+    tutorialJudge,
     store,
     hidden: tests,
     isolation: podIsolation,

@@ -1,10 +1,11 @@
 /** The points from the tests, changed by the instructor's decisions, which are applied each time a report is written. */
 import { counted } from '#kit/counted.ts'
 import type { Decisions, HiddenTestVisibility, Question } from '../shared/decisions.ts'
+import type { Progress, Share } from '../shared/progress.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { oralOf } from './oral-marks.ts'
-import { earnsShare, RULES, type Share, shareOf } from './partial-credit.ts'
+import { earnsShare, shareOf } from './partial-credit.ts'
 import {
   questionAboutMaximum,
   questionsAbout,
@@ -23,6 +24,8 @@ export interface FinalStep {
   readonly share?: Share
   /** Set if the instructor has decided the points: whether they are all that the step can give. */
   readonly decided?: 'full' | 'less'
+  /** Set if the student has begun the step in a tutorial. */
+  readonly progress?: Progress
 }
 
 /** A row whose points the instructor has to decide. The hidden row of a step in doubt is in doubt, too. */
@@ -74,7 +77,9 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   const steps = grade.labs
     .flatMap((lab) => lab.steps)
     .map((step): FinalStep => {
-      if (isListed(step.step, excused)) return { step: step.step, points: 0, maxPoints: 0 }
+      const progress = decisions.tutorial?.progressOf(grade, step)
+      if (isListed(step.step, excused))
+        return { step: step.step, points: 0, maxPoints: 0, ...(progress && { progress }) }
       const weight = weightOf(step.step, decisions)
       const fullPoints = round(step.maxPoints * weight)
       const given = decided[step.step]
@@ -85,10 +90,11 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
         points: round(given ?? earned * weight),
         maxPoints: isListed(step.step, decisions.bonus) ? 0 : fullPoints,
         ...(share && { share }),
+        ...(progress && { progress }),
         ...(given !== undefined && { decided: given >= fullPoints ? 'full' : 'less' }),
       }
     })
-  notes.push(...new Set(steps.flatMap(({ share }) => (share ? RULES[share.unit] : []))))
+  notes.push(...new Set(steps.flatMap(({ share }) => share?.rule ?? [])))
   for (const [step, points] of Object.entries(decided))
     notes.push(`step ${step}: ${counted(points, 'point')}, decided by the instructor`)
   if (excused.length > 0) notes.push(`excused: ${excused.join(', ')}`)

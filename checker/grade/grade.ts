@@ -90,7 +90,7 @@ export async function gradeDelivery(
     const nothing = { ...about, points: 0, maxPoints, labs: [] }
     const { message } = error as Error
     if (error instanceof RejectedSubmission) {
-      if (message === NO_CODE && isWatcher(delivery) && known.every(hasNoPoints)) {
+      if (message === NO_CODE && delivery.needsNoCode && known.every(hasNoPoints)) {
         return { ...nothing, status: 'graded', labs: labs.map(notJudged) }
       }
       // The instructor may give points for these steps all the same.
@@ -112,7 +112,7 @@ export function describeDelivery({
   notHandedIn,
   doubts = [],
   remarks = [],
-  lessonHistory,
+  addedFields,
 }: Delivery): Omit<SubmissionGrade, 'status' | 'points' | 'maxPoints' | 'labs'> {
   const { claimed: _, ...who } = student
   return {
@@ -126,13 +126,8 @@ export function describeDelivery({
     ...(notHandedIn && { notHandedIn }),
     ...(doubts.length > 0 && { doubts }),
     ...(remarks.length > 0 && { remarks }),
-    ...(lessonHistory && { lessonHistory }),
+    ...addedFields,
   }
-}
-
-/** Somebody who has only answered and watched has no code to hand in. */
-function isWatcher({ lessonHistory }: Delivery): boolean {
-  return lessonHistory !== undefined && Object.values(lessonHistory).every(({ written }) => written === 0)
 }
 
 function hasNoPoints({ steps }: KeptLab): boolean {

@@ -12,6 +12,7 @@ import { UsageError } from '#terminal/usage-error.ts'
 import { type Fingerprint, orderOnPlatform } from '../intake/fingerprint.ts'
 import type { Person, Roster } from '../intake/roster.ts'
 import type { Decisions } from '../shared/decisions.ts'
+import type { ProgressRules } from '../shared/progress.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import { withPartialCredit } from './lost-points.ts'
 import { openStore, readStored } from './store.ts'
@@ -145,7 +146,7 @@ const FILE = '.history'
 const FORMAT = 2
 
 /** Without a folder of results, the history is empty. */
-export function readHistory(folder: string | undefined): History {
+export function readHistory(folder: string | undefined, tutorial: ProgressRules | undefined): History {
   const stored = folder && readStored(join(folder, FILE), parseHistory, 'Check your answers about uploads.')
   if (stored && stored.format > FORMAT) {
     throw new UsageError(
@@ -156,7 +157,7 @@ export function readHistory(folder: string | undefined): History {
   const results = folder ? openStore(folder).readAll() : []
   const people = new Map(results.filter(({ question }) => !question).map(({ id, name }) => [id, name]))
   if (stored) return { ...stored, format: FORMAT, people }
-  const inherited = new Map(results.map((grade) => [grade.id, inherit(grade)]))
+  const inherited = new Map(results.map((grade) => [grade.id, inherit(grade, tutorial)]))
   return { ...withMaps({ format: FORMAT, runs: 0, assignments: [] }), inherited, people }
 }
 
@@ -208,11 +209,11 @@ function markMissingWork(history: History): History {
 }
 
 /** Such a result has only a hash of the whole lab, which stands in for that of the step. */
-function inherit(grade: SubmissionGrade): WrittenGrade {
+function inherit(grade: SubmissionGrade, tutorial: ProgressRules | undefined): WrittenGrade {
   const steps = grade.labs.flatMap((lab) => lab.steps).map(({ step, code = '' }) => [step, { code, files: 0 }])
   const order = orderOnPlatform(grade)
   const upload = { name: '', all: '', timed: '', sentAfterwards: [], order, steps: Object.fromEntries(steps) }
-  return { run: 0, kit: 'an earlier release', hiddenTests: '', upload, ...resultsOf(grade) }
+  return { run: 0, kit: 'an earlier release', hiddenTests: '', upload, ...resultsOf(grade, { tutorial }) }
 }
 
 function parseHistory(text: string): History {

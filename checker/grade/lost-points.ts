@@ -2,19 +2,20 @@
 
 import { isHidden } from '../judge/hidden-tests.ts'
 import type { Decisions } from '../shared/decisions.ts'
+import type { ProgressRules } from '../shared/progress.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
 import { type FinalGrade, toTenths } from './final-grade.ts'
 import { isChosen, shareOf } from './partial-credit.ts'
 
 /** The new result of a step, with the old points if they were higher. It keeps them until the code changes. */
-export function withEarlierPoints(old: KeptStep | undefined, next: KeptStep): KeptStep {
+export function withEarlierPoints(old: KeptStep | undefined, next: KeptStep, tutorial?: ProgressRules): KeptStep {
   if (!old || (old.code !== undefined && old.code !== next.code)) return next
   const earlier = old.earlier ?? {
-    points: withPartialCredit(old),
+    points: withPartialCredit(old, { tutorial }),
     isSameCode: old.code !== undefined,
     ...(old.points === 0 && { isPartial: true as const }),
   }
-  return earlier.points > withPartialCredit(next) ? { ...next, earlier } : next
+  return earlier.points > withPartialCredit(next, { tutorial }) ? { ...next, earlier } : next
 }
 
 export function withPartialCredit(step: KeptStep, decisions?: Decisions): number {

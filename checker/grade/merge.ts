@@ -4,26 +4,35 @@
  */
 import type { Lab as CatalogLab } from '#course/catalog.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
+import type { ProgressRules } from '../shared/progress.ts'
 import type { KeptLab, KeptStep, LabGrade, SubmissionGrade } from '../shared/results.ts'
 import { withEarlierPoints } from './lost-points.ts'
 
-/** The new grade over the old one. A submission that could not be graded now keeps what it had. */
-export function merge(old: SubmissionGrade | undefined, next: SubmissionGrade): SubmissionGrade {
+/**
+ * The new grade over the old one. A submission that could not be graded now keeps what it had.
+ *
+ * @param tutorial tells whether one of its steps has lost partial credit
+ */
+export function merge(
+  old: SubmissionGrade | undefined,
+  next: SubmissionGrade,
+  tutorial?: ProgressRules,
+): SubmissionGrade {
   if (!old || old.labs.length === 0) return next
   const [under, over] = next.status === 'rejected' ? [next.labs, old.labs] : [old.labs, next.labs]
-  const labs = over.reduce(mergeLab, under)
+  const labs = over.reduce((merged, lab) => mergeLab(merged, lab, tutorial), under)
   return { ...next, ...sum(labs), labs }
 }
 
-export function mergeLab(labs: readonly KeptLab[], next: KeptLab): KeptLab[] {
+export function mergeLab(labs: readonly KeptLab[], next: KeptLab, tutorial?: ProgressRules): KeptLab[] {
   const old = labs.find(({ lab }) => lab === next.lab)
-  const merged = old ? mergeSteps(old, next) : next
+  const merged = old ? mergeSteps(old, next, tutorial) : next
   return [...labs.filter((lab) => lab !== old), merged].sort((a, b) => a.lab - b.lab)
 }
 
-function mergeSteps(old: KeptLab, judged: KeptLab): KeptLab {
+function mergeSteps(old: KeptLab, judged: KeptLab, tutorial: ProgressRules | undefined): KeptLab {
   const before = ({ step }: KeptStep) => old.steps.find((each) => each.step === step)
-  const next = { ...judged, steps: judged.steps.map((step) => withEarlierPoints(before(step), step)) }
+  const next = { ...judged, steps: judged.steps.map((step) => withEarlierPoints(before(step), step, tutorial)) }
   const kept = old.steps.filter(({ step }) => !next.steps.some((each) => each.step === step))
   if (kept.length === 0) return next
   // Hidden tests, `3.2h`, come after their step.

@@ -64,9 +64,7 @@ describe('partial credit', { timeout: 0 }, () => {
   it('lets a wrong function cost only its own share, although the others call it', async () => {
     const row = await grade('one line', ['3.1'], [], beginWith('backoffMs', 'return 1'))
     expect([row.wrongParts, row.final.points]).toEqual([['backoffMs'], 8])
-    expect(classPage([row], { groups: 0, checkpoints: 0 })).toContain(
-      `1 student: ${row.steps[0]!.failed![0]!.slice(0, 10)}`,
-    )
+    expect(classPage([row], { groups: 0 })).toContain(`1 student: ${row.steps[0]!.failed![0]!.slice(0, 10)}`)
   })
 
   it('gives nothing for a function that is missing', async () => {

@@ -1,39 +1,23 @@
 /**
  * Partial credit: a step gives points for the share of its parts that are right. `judge/judge-parts.ts` finds them.
  *
- * A chapter's step has one function. It gives points for the share of the lessons that it passes. If the assignment names
- * some functions of a step, only those count.
+ * If the assignment names some functions of a step, only those count. A tutorial has its own rule for its steps.
  */
 import type { Lab } from '#course/catalog.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import { isHandIn } from '../shared/hand-in-steps.ts'
+import type { Share } from '../shared/progress.ts'
 import type { JudgedPart, StepGrade } from '../shared/results.ts'
 
-export interface Share {
-  readonly passed: number
-  readonly total: number
-  readonly unit: 'parts' | 'lessons' | 'functions'
-}
-
-/** As the reports state them. */
-export const RULES: Readonly<Record<Share['unit'], string>> = {
-  parts: 'Partial credit: each part is an equal share of its step, and counts if the tests pass with our other parts',
-  lessons: 'Partial credit: each lesson is an equal share of its chapter, up to the highest one that the code passes',
-  functions:
-    'Only the functions that the assignment names count. Each is tested with our code for the rest of its step',
-}
+const PARTS_RULE =
+  'Partial credit: each part is an equal share of its step, and counts if the tests pass with our other parts'
+const FUNCTIONS_RULE =
+  'Only the functions that the assignment names count. Each is tested with our code for the rest of its step'
 
 /** The ids of the steps whose parts must be judged. @param hasClassPage it shows the parts of every begun step */
-export function stepsWithJudgedParts(
-  root: string,
-  labs: readonly Lab[],
-  decisions: Decisions,
-  hasClassPage: boolean,
-): string[] {
-  const chapters = readChapters(root).map(({ step }) => step)
+export function stepsWithJudgedParts(labs: readonly Lab[], decisions: Decisions, hasClassPage: boolean): string[] {
   const ids = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
-  return ids.filter((id) => (hasClassPage ? !isHandIn(id) : isChosen(id, decisions)) && !chapters.includes(id))
+  return ids.filter((id) => (hasClassPage ? !isHandIn(id) : isChosen(id, decisions)))
 }
 
 /** Whether the instructor gives partial credit for this step, and some of its code has been judged. */
@@ -42,17 +26,17 @@ export function earnsShare({ step, status, total, parts }: StepGrade, decisions:
   return isChosen(step, decisions) && (hasRun || parts !== undefined)
 }
 
-/** Undefined for the result of an earlier version, and if the parts or lessons were not judged in time. */
+/** Undefined for the result of an earlier version, and if the share was not judged in time. */
 export function shareOf(step: StepGrade, decisions: Decisions = {}): Share | undefined {
-  const { lessons } = step
+  const ofTutorial = decisions.tutorial?.shareOf(step)
+  if (ofTutorial) return ofTutorial
   const parts = countedParts(step, decisions)
-  // The step has not passed, so it never gives all its shares.
-  if (lessons) return { passed: Math.min(lessons.highest, lessons.count - 1), total: lessons.count, unit: 'lessons' }
   if (parts.length === 0) return undefined
   const right = parts.filter(({ passed }) => passed).length
   // A step that fails never gives all its points, unless the assignment asks for only some of it.
-  if (parts.length < step.parts!.length) return { passed: right, total: parts.length, unit: 'functions' }
-  return { passed: Math.min(right, parts.length - 1), total: parts.length, unit: 'parts' }
+  if (parts.length < step.parts!.length)
+    return { passed: right, total: parts.length, unit: 'functions', rule: FUNCTIONS_RULE }
+  return { passed: Math.min(right, parts.length - 1), total: parts.length, unit: 'parts', rule: PARTS_RULE }
 }
 
 export function countedParts({ step, parts = [] }: StepGrade, { functions }: Decisions): readonly JudgedPart[] {

@@ -11,7 +11,6 @@ import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/
 import { acceptance } from './change-questions.ts'
 import { holdBack } from './disagreements.ts'
 import { latenessOf } from './late-days.ts'
-import { isInChapter } from './lesson-progress.ts'
 import { countedParts, earnsShare, shareOf } from './partial-credit.ts'
 import { answerAbout, joinAnswers, pointsField } from './pasted-answers.ts'
 import { isListed, round, weightOf } from './weights.ts'
@@ -181,8 +180,8 @@ function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, coun
   if (grade.status === 'error') return []
   const questions = open.flatMap((step) => doubtsAbout(grade, step, decisions).map((text) => ({ text, lines: [] })))
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
-  const isWatcher = all.some((step) => isInChapter(grade, step))
-  if (!isEmpty || isWatcher || questions.length > 0) return questions
+  const isUnderWay = all.some((step) => decisions.tutorial?.progressOf(grade, step)?.isUnderWay)
+  if (!isEmpty || isUnderWay || questions.length > 0) return questions
   return [{ ...aboutAll(NOTHING_BEGUN, 'To give no points:'), isAboutIdleWork: true }]
 }
 
@@ -204,7 +203,7 @@ function doubtsAbout(grade: SubmissionGrade, step: StepGrade, decisions: Decisio
   if (!step.doubt && ['skipped', 'error'].includes(status)) doubts.push(`${id} was not judged`)
 
   const isPartial = earnsShare(step, decisions)
-  if (status === 'timeout' && !(step.lessons && isPartial)) {
+  if (status === 'timeout' && !(isPartial && decisions.tutorial?.shareOf(step))) {
     doubts.push(`${id} was not judged within the time limit. --again with a higher --timeout may judge it`)
   }
   if (status !== 'timeout' && isPartial && !shareOf(step, decisions)) {

@@ -12,6 +12,7 @@ import { type Delivery, groupByWork } from '../intake/deliveries.ts'
 import type { Limit } from '../judge/judge-submission.ts'
 import { readKitParts } from '../judge/pristine-tree.ts'
 import type { Decisions } from '../shared/decisions.ts'
+import type { ProgressRules } from '../shared/progress.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
 import { describeTotal, finalGrade } from './final-grade.ts'
 import { describeDelivery, type GradingOptions, gradeDelivery } from './grade.ts'
@@ -26,6 +27,7 @@ export interface RunOptions extends GradingOptions {
   readonly progress?: (message: string) => void
   /** They apply to the points in the lines of progress. Stored results never depend on them. */
   readonly decisions?: Decisions
+  readonly tutorial?: ProgressRules | undefined
 }
 
 const BYTES_PER_LAB = 2 ** 30
@@ -50,7 +52,7 @@ export function defaultLabsAtOnce(): number {
  */
 export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions): Promise<SubmissionGrade[]> {
   const options = { ...run, parts: run.parts ?? readKitParts(run.root, run.hidden) }
-  const { store, labsAtOnce = defaultLabsAtOnce(), progress = () => {} } = options
+  const { store, tutorial, labsAtOnce = defaultLabsAtOnce(), progress = () => {} } = options
   const grades = new Map<string, SubmissionGrade>()
   const startedMs = Date.now()
 
@@ -67,7 +69,7 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
     }))
   const settle = (result: SubmissionGrade) => {
     for (const own of gradesOfMembers(result)) {
-      const whole = merge(store?.read(own.id), own)
+      const whole = merge(store?.read(own.id), own, tutorial)
       grades.set(own.id, whole)
       store?.write(whole)
     }
@@ -79,7 +81,7 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
   }
   /** The result on disk if the run is stopped. */
   const keep = (partial: SubmissionGrade) =>
-    store?.write(merge(store.read(partial.id), { ...withoutOpenSteps(partial), ...STOPPED }))
+    store?.write(merge(store.read(partial.id), { ...withoutOpenSteps(partial), ...STOPPED }, tutorial))
   const gradeFirst = async (delivery: Delivery) => {
     options.bounds.signal?.throwIfAborted()
     const { again } = options
@@ -113,7 +115,7 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
     for (const lab of open) {
       const before = processorTimes()
       const again = await gradeDelivery(delivery, { ...options, labs: [lab] })
-      whole = decide(whole, again, shareSince(before))
+      whole = decide(whole, again, shareSince(before), tutorial)
       keep(whole)
     }
     settle(whole)
@@ -153,12 +155,17 @@ function withoutOpenSteps(result: SubmissionGrade): SubmissionGrade {
 }
 
 /** Adds the second attempt at one step. After a second time-out: was it the code, or the machine? */
-export function decide(first: SubmissionGrade, again: SubmissionGrade, machine: MachineShare): SubmissionGrade {
+export function decide(
+  first: SubmissionGrade,
+  again: SubmissionGrade,
+  machine: MachineShare,
+  tutorial?: ProgressRules,
+): SubmissionGrade {
   const [lab] = again.labs
   if (again.status !== 'graded' || !lab) return { ...withoutOpenSteps(first), ...problemOf(again) }
   const wasBusy = lab.processorMs < BUSY_SHARE * machine.elapsedMs && machine.idle < IDLE_SHARE
   const steps = lab.steps.map((step) => (isOpen(step) && !wasBusy ? { ...step, ...DID_NOT_FINISH } : step))
-  const whole = { ...merge(first, { ...again, labs: [{ ...lab, steps }] }), ...problemOf(first) }
+  const whole = { ...merge(first, { ...again, labs: [{ ...lab, steps }] }, tutorial), ...problemOf(first) }
   if (!steps.some(isOpen)) return whole
   return {
     ...withoutOpenSteps(whole),

@@ -6,7 +6,7 @@
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from '../shared/submission.ts'
+import type { AmbiguousFile, Doubt, NotedPasses, Student } from '../shared/submission.ts'
 import { ARCHIVE, copyNumber, withoutExtension } from './copy-names.ts'
 import { asOriginal, findNamesakes, withOwnIds } from './download-names.ts'
 import { findSubmissions, type Search } from './find-submissions.ts'
@@ -14,7 +14,6 @@ import type { FoundSubmission, Upload } from './found-submission.ts'
 import { isFromMoodle } from './owners.ts'
 import { findNotedPasses } from './passed-at-home.ts'
 import { type Course, identify, isKnown, mayBelongTo, splitTutorials } from './students.ts'
-import { type MergedRecords, mergeSubmittedRecords } from './submitted-record.ts'
 import { findUnjudged } from './unjudged.ts'
 import {
   type ChosenFiles,
@@ -30,12 +29,12 @@ import {
 /** The student's computer may be in another time zone than the course. */
 export const CLOCK_SLACK_MS = 12 * 60 * 60 * 1000
 
-export interface Delivery
-  extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
-    Pick<MergedRecords, 'lessonRecords'>,
-    NotedPasses {
+export interface Delivery extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>, NotedPasses {
   readonly student: Student
-  readonly lessonHistory?: LessonHistory
+  /** A tutorial's own fields for the stored result. */
+  readonly addedFields?: object
+  /** True if a tutorial's record shows that the student has only watched, and so has no code to hand in. */
+  readonly needsNoCode?: boolean
   /** All uploads that were combined, and the names of those whose files are judged. */
   readonly uploads?: readonly Upload[]
   readonly judged?: readonly string[]
@@ -159,6 +158,7 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
   const student = { ...timed, ...newestFile(timed, combined, chosen, steps) }
   const { source, problem } = first
   const uploaded = combined.flatMap((upload) => upload.work ?? [])
+  const remarks = [...new Set(combined.flatMap(({ record }) => record?.remark ?? []))]
   return {
     student,
     source,
@@ -170,7 +170,7 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
     ...(ambiguous.length > 0 && { ambiguous }),
     ...(doubts.length > 0 && { doubts }),
     ...findNotedPasses(work, uploaded, labs),
-    ...mergeSubmittedRecords(combined.flatMap(({ record }) => record ?? [])),
+    ...(remarks.length > 0 && { remarks }),
   }
 }
 

@@ -1,16 +1,18 @@
 /** The downloads of a workshop, collected in one folder. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
-import { RECORD_FILE, recordText } from '#lessons/engine/record.ts'
 import { receive } from './deliveries.ts'
 import { readRoster } from './roster.ts'
 import type { Course } from './students.ts'
+import type { RecordFile } from './submitted-record.ts'
 import { zipOf } from './zip-of.ts'
 
 const labs = readCatalog()
+/** That of a tutorial which records only the learner's name. */
+const recordFile: RecordFile = { name: 'record.txt', read: (file) => ({ name: readFileSync(file, 'utf8') }) }
 let place: string
 beforeEach(() => {
   place = mkdtempSync(join(tmpdir(), 'downloads-'))
@@ -23,14 +25,19 @@ function collect(names: Readonly<Record<string, string>>): string[] {
     const file = join(place, 'in', path)
     const code = { path: 'labs/03-scheduler/src/small-scheduler.ts', content: `// ${path}` }
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(file, zipOf([code, { path: RECORD_FILE, content: recordText({}, name) }]))
+    writeFileSync(file, zipOf([code, { path: `labs/${recordFile.name}`, content: name }]))
     return file
   })
 }
 
 /** The ids, with a question mark if the instructor is asked whose the submission is. */
 async function students(course: Course = {}, paths = [join(place, 'in')]): Promise<string[]> {
-  const deliveries = await receive(paths, { labs, scratch: mkdtempSync(join(place, 'scratch-')), ...course })
+  const deliveries = await receive(paths, {
+    labs,
+    recordFile,
+    scratch: mkdtempSync(join(place, 'scratch-')),
+    ...course,
+  })
   return deliveries.map(({ student }) => `${student.id}${student.question ? '?' : ''}`).sort()
 }
 
@@ -83,7 +90,11 @@ it('takes all downloads for those of one student in an autograder', async () => 
 
 it('never lets the name in a download replace the submission of that student', async () => {
   collect({ 'ann.zip': '', 'my-labs.zip': 'ann' })
-  const [ann, ...others] = await receive([join(place, 'in')], { labs, scratch: mkdtempSync(join(place, 'scratch-')) })
+  const [ann, ...others] = await receive([join(place, 'in')], {
+    labs,
+    recordFile,
+    scratch: mkdtempSync(join(place, 'scratch-')),
+  })
   expect(others).toEqual([])
   expect(ann).toMatchObject({
     source: expect.stringMatching(/ann\.zip$/),

@@ -52,7 +52,7 @@ export function nameOf({ name }: Owner): string {
   return isDownloadName(name) ? name : name.replace(/ ?\(\d+\)$/, '')
 }
 
-/** The name that a submission gives itself: in `student.txt`, in its record of lessons, or as `my-labs-ann.zip`. */
+/** The name that a submission gives itself: in `student.txt`, in a tutorial's record, or as `my-labs-ann.zip`. */
 export function claimedName({ ownId, record, owner }: FoundSubmission): string | undefined {
   return ownId ?? (record?.name || DOWNLOAD.exec(originalFolder(owner.name))?.groups?.name)
 }

@@ -16,7 +16,7 @@ import { arrange, findCode, findLabsFolder, holdsWork, labNamed, listArrived, ty
 import type { FoundSubmission } from './found-submission.ts'
 import { assignmentOf, hasOwners, ownerOf } from './owners.ts'
 import { attribute, type Evidence, namePaths, type SearchedPath } from './path-names.ts'
-import { findRecordFile, readSubmittedRecord } from './submitted-record.ts'
+import { findRecord, type RecordFile, type SubmittedRecord } from './submitted-record.ts'
 import { NO_CODE, RejectedSubmission, readNote, type Work } from './take-in.ts'
 import { archiveKind, unpack } from './unpack.ts'
 
@@ -24,6 +24,8 @@ export interface Search {
   readonly labs: readonly Lab[]
   /** With it, an add-on's hand-ins are wanted in the place of code. */
   readonly handIns?: HandInSearch | undefined
+  /** That of a tutorial, if the kit has one. */
+  readonly recordFile?: RecordFile | undefined
   /** The ids of the steps that are graded. Without them, all code counts. */
   readonly steps?: readonly string[] | undefined
   /** An empty folder for unpacked archives. It must exist until the submissions have been read. */
@@ -117,9 +119,11 @@ class Finder {
   readonly #scratch: string
   readonly #results: string | undefined
   readonly #handIns: HandInSearch | undefined
+  readonly #recordFile: RecordFile | undefined
 
-  constructor({ labs, scratch, results, handIns }: Search) {
+  constructor({ labs, scratch, results, handIns, recordFile }: Search) {
     this.#handIns = handIns
+    this.#recordFile = recordFile
     this.#labs = labs
     this.#scratch = scratch
     this.#results = results
@@ -139,7 +143,11 @@ class Finder {
   #holdsWork(path: string, isOfOneStudent: boolean): boolean {
     return this.#handIns
       ? this.#handIns.holdsWork(path, isOfOneStudent)
-      : holdsWork(path, this.#labs) || findRecordFile(path) !== undefined
+      : holdsWork(path, this.#labs) || this.#recordIn(path) !== undefined
+  }
+
+  #recordIn(folder: string): SubmittedRecord | undefined {
+    return this.#recordFile && findRecord(folder, this.#recordFile)
   }
 
   async #search(path: string, place: Place, depth: number, allowance: Allowance): Promise<FoundSubmission[]> {
@@ -254,7 +262,7 @@ class Finder {
     mkdirSync(folder)
     const allowance = outer.forArchive(lstatSync(path).size)
     try {
-      await unpack(path, kind, folder, allowance, this.#handIns ? JSON_FILE : CODE)
+      await unpack(path, kind, folder, allowance, this.#handIns ? JSON_FILE : CODE, this.#recordFile?.name)
     } catch (error) {
       if (error instanceof RejectedSubmission) return unreadable(place, error.message)
       throw error
@@ -273,8 +281,7 @@ class Finder {
     const ownId = readOwnId(path)
     if (this.#handIns) return found(this.#handIns.workInFolder(path), place).map((each) => ({ ...each, ownId }))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
-    const recordFile = findRecordFile(path)
-    const record = recordFile === undefined ? undefined : readSubmittedRecord(recordFile)
+    const record = this.#recordIn(path)
     const arrived = listArrived(path).filter(({ from }) => !searched.includes(from.join('/')))
     const code = arrived.filter(({ from }) => CODE.test(from.at(-1)!))
     // An archive inside the work is not judged, but the code in it has arrived.

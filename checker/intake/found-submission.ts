@@ -36,7 +36,7 @@ export interface FoundSubmission {
   readonly innerName?: string
   /** The first line of the `student.txt` in it. */
   readonly ownId?: string | undefined
-  /** Its record of lessons. Somebody who only answers and watches has a record, and no work. */
+  /** A tutorial's record. Somebody who only answers and watches has a record, and no work. */
   readonly record?: SubmittedRecord | undefined
   /** The archive that the student has packed it in. Other files have the time at which they were copied. */
   readonly archive?: string | undefined

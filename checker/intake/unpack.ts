@@ -29,7 +29,7 @@ import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
 import { canvasReadings } from './owners.ts'
-import { MAX_RECORD_BYTES, RECORD_NAME } from './submitted-record.ts'
+import { MAX_RECORD_BYTES } from './submitted-record.ts'
 import { RejectedSubmission } from './take-in.ts'
 
 const MAX_NAME_BYTES = 255
@@ -66,6 +66,7 @@ export function archiveKind(file: string): ArchiveKind | undefined {
  * Throws RejectedSubmission if the archive is refused or cannot be read.
  *
  * @param work matches the names of the files to grade
+ * @param recordName the name of a tutorial's record
  */
 export async function unpack(
   archive: string,
@@ -73,8 +74,9 @@ export async function unpack(
   folder: string,
   allowance = Allowance.ofRun().forArchive(statSync(archive).size),
   work = CODE,
+  recordName?: string,
 ): Promise<void> {
-  const target = new Target(folder, allowance, work)
+  const target = new Target(folder, allowance, work, recordName)
   try {
     if (kind === 'rar' || kind === '7z') throw new RejectedSubmission(`a ${kind} archive cannot be read: hand in a zip`)
     if (kind === 'zip') await unpackZip(archive, target)
@@ -95,7 +97,8 @@ async function unpackZip(archive: string, target: Target): Promise<void> {
     const type = (entry.externalFileAttributes >>> 16) & 0o170000
     if (path.endsWith('/')) target.folder(path)
     else if (type !== 0 && type !== 0o100000) await target.deadLink(path)
-    else if (isRecord(path)) await target.record(path, entry.uncompressedSize, () => zip.openReadStreamPromise(entry))
+    else if (target.isRecord(path))
+      await target.record(path, entry.uncompressedSize, () => zip.openReadStreamPromise(entry))
     else if (!target.wants(path)) target.skip(path)
     else if (entry.isEncrypted()) throw new RejectedSubmission('the zip is protected with a password')
     else {
@@ -133,7 +136,7 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
       const { name, type, mtime, size = 0 } = entry.header
       if (type === 'directory') target.folder(name)
       else if (type !== 'file' && type !== 'contiguous-file') await target.deadLink(name)
-      else if (isRecord(name)) await target.record(name, size, async () => entry as AsyncIterable<Buffer>)
+      else if (target.isRecord(name)) await target.record(name, size, async () => entry as AsyncIterable<Buffer>)
       else if (target.wants(name)) await target.file(name, entry as AsyncIterable<Buffer>, mtime ?? new Date(0))
       else target.skip(name)
       entry.resume()
@@ -147,21 +150,18 @@ function isIgnored(path: string): boolean {
   return OF_TOOLS.test(path) || isJunk(path)
 }
 
-/** The record of lessons, or a file of pass notes. */
-function isRecord(path: string): boolean {
-  return (basename(path) === RECORD_NAME || NOTE_FILE.test(path)) && !isIgnored(path)
-}
-
 class Target {
   readonly #folder: string
   readonly #wanted: readonly RegExp[]
+  readonly #recordName: string | undefined
   /** The paths of the unpacked files, with the last part in lower case. */
   readonly #written = new Set<string>()
   /** The names of the skipped files, by folder. */
   readonly #skipped = new Map<string, Set<string>>()
   readonly allowance: Allowance
 
-  constructor(folder: string, allowance: Allowance, work: RegExp) {
+  constructor(folder: string, allowance: Allowance, work: RegExp, recordName: string | undefined) {
+    this.#recordName = recordName
     this.#wanted = [work, ...WANTED]
     this.#folder = folder
     this.allowance = allowance
@@ -170,6 +170,11 @@ class Target {
   wants(path: string): boolean {
     const isGiven = GIVEN.test(path) && !IN_SRC.test(path)
     return !isIgnored(path) && this.#wanted.some((pattern) => pattern.test(path)) && !isGiven
+  }
+
+  /** A tutorial's record, or a file of pass notes. */
+  isRecord(path: string): boolean {
+    return (basename(path) === this.#recordName || NOTE_FILE.test(path)) && !isIgnored(path)
   }
 
   folder(path: string): void {

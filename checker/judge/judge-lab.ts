@@ -1,7 +1,8 @@
 /**
  * The program that judges: `judge-lab.ts steps 3 20000 docker 3.2 3.4` judges these steps of lab 3, and writes one line of JSON for each to
  * file descriptor 3 as soon as it is known. The second number is how many milliseconds the code may take for an answer. With `parts` in
- * the place of `steps`, it finds the right parts of steps that it has judged before.
+ * the place of `steps`, it finds the right parts of steps that it has judged before. `--tutorial FILE` names the bundle of a
+ * `TutorialJudge`.
  *
  * Of a lab that is judged over RPC, it never loads a submitted file: the tests get modules that ask a sandbox.
  */
@@ -9,8 +10,16 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
 import { readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
-import { hasPassed, type StepOutcome, type StepRun, wasNotRun } from '#course/runner/outcomes/outcome.ts'
+import {
+  hasPassed,
+  type StepOutcome,
+  type StepRun,
+  type TestOutcome,
+  wasNotRun,
+} from '#course/runner/outcomes/outcome.ts'
 import {
   isEntangled,
   isPresent,
@@ -25,12 +34,9 @@ import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts
 import { reachVerdicts, type Verdict } from '#course/runner/verdict/verdict.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
-import type { Chapter } from '#lessons/engine/lesson.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
-import type { GradeStatus, JudgedStep, LessonProgress } from '../shared/results.ts'
+import type { GradeStatus, JudgedStep } from '../shared/results.ts'
 import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'
-import { highestLesson, type SceneResults, sceneResults, writeSceneTests } from './highest-lesson.ts'
 import { judgeParts } from './judge-parts.ts'
 import { migrateSubmission } from './migrate-submission.ts'
 import { findMinified } from './minified.ts'
@@ -39,6 +45,7 @@ import { isJudgedOverRpc } from './rpc/labs.ts'
 import { isolationNamed } from './sandbox/isolate.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
 import { type Bench, runTrial, type Sandboxed, withSandboxes } from './test-bench.ts'
+import type { TutorialJudge } from './tutorial-judge.ts'
 
 const REPORT = 3
 const TELL_TIME_EVERY_MS = 1_000
@@ -47,7 +54,9 @@ const SEED_SHARE = 0.2
 const SEED_SHARE_OF_SIMULATIONS = 0.1
 const NOT_MIXED = 'The mistake may be in the code of another step, because our code could not be put in its place'
 
-const [job, number, answerWithin, isolation, ...stepIds] = process.argv.slice(2)
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { tutorial: { type: 'string' } } })
+const { tutorial } = values
+const [job, number, answerWithin, isolation, ...stepIds] = positionals
 const known = readCatalog().find((each) => each.number === Number(number))
 if (!known) throw new Error(`there is no lab ${number}`)
 const folder = join(repositoryRoot, 'labs', known.name)
@@ -82,7 +91,7 @@ const code: LabCode = {
 }
 const bench: Bench = { lab, own, code, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) }
 /** What is known about each small component that has been judged. */
-const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly scenes: SceneResults }>()
+const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly tests: readonly TestOutcome[] }>()
 
 setInterval(tellTime, TELL_TIME_EVERY_MS).unref()
 await (job === 'steps' ? judgeSteps() : tellParts()).catch(tellNoSandbox)
@@ -116,7 +125,7 @@ async function judgeSteps(): Promise<void> {
   const passedAlone = verdicts.filter(({ second }) => second && describe(second).status === 'passed')
   tellTime()
   // The rest comes last, so that it takes no time from a step with points. A failure here costs no step.
-  await judgeLessons().catch(console.error)
+  await tellProgress().catch(console.error)
   await tellOtherFaults(passedAlone).catch(console.error)
 }
 
@@ -210,34 +219,39 @@ function tellVerdict(verdict: Verdict): void {
   if (!step.whole) return
   // After its sandbox has ended, a scene fails whatever the code would do.
   const played = ending ? tests.filter(({ state }) => state === 'passed') : tests
-  wholeSteps.set(step, { status: judged.status, scenes: sceneResults(played) })
+  wholeSteps.set(step, { status: judged.status, tests: played })
 }
 
-/** Tells the highest lesson of each chapter whose file is begun. */
-async function judgeLessons(): Promise<void> {
-  const lessons: Record<string, LessonProgress> = {}
-  for (const [step, { status, scenes }] of wholeSteps) {
-    const chapter = readChapters(repositoryRoot).find((each) => each.step === step.id)
-    if (!chapter || status === 'not begun') continue
-    const count = chapter.lessons.length
-    const play = (titles: readonly string[]) => playScenes(step, chapter, titles)
-    const highest = status === 'passed' ? count : await highestLesson(chapter, scenes, play)
-    lessons[step.id] = { highest, name: chapter.lessons[highest - 1]?.name, count }
-    tell({ lessons })
+/** Tells a tutorial's fields for each step that is judged as a whole, and is begun. */
+async function tellProgress(): Promise<void> {
+  if (tutorial === undefined || wholeSteps.size === 0) return
+  const { judgeProgress }: TutorialJudge = await import(pathToFileURL(join(repositoryRoot, tutorial)).href)
+  const addedFields: Record<string, object | undefined> = {}
+  for (const [step, { status, tests }] of wholeSteps) {
+    if (status === 'not begun') continue
+    const runTests = (file: string) => runTestFile(step, file)
+    addedFields[step.id] = await judgeProgress(repositoryRoot, {
+      id: step.id,
+      hasPassed: status === 'passed',
+      tests,
+      runTests,
+    })
+    tell({ addedFields })
   }
 }
 
-function playScenes(step: Step, chapter: Chapter, titles: readonly string[]): Promise<SceneResults> {
-  const scenes = { ...step, tests: [writeSceneTests(repositoryRoot, chapter, titles)] }
+/** Runs another test file in the place of the step's own. */
+function runTestFile(step: Step, file: string): Promise<readonly TestOutcome[]> {
+  const withFile = { ...step, tests: [file] }
   return withSandboxes(bench, new Map(), [step], async ({ run, endingOf }) => {
-    let results: SceneResults = new Map()
-    await run([scenes], {
+    let outcomes: readonly TestOutcome[] = []
+    await run([withFile], {
       stepEnded({ tests }) {
-        results = sceneResults(tests)
+        outcomes = tests
       },
     })
-    const ending = endingOf(scenes)
+    const ending = endingOf(withFile)
     if (ending?.status === 'error') throw new NoSandbox(ending.detail)
-    return results
+    return outcomes
   })
 }

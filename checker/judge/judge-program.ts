@@ -11,9 +11,16 @@ import { ownPlaces } from '#loading/plugins/own-places.mjs'
 export const JUDGE = 'checker/judge/judge-lab.mjs'
 export const BUNDLER = 'checker/judge/rpc/bundle-submission.mjs'
 
-/** @param root of a pristine tree */
-export async function buildJudge(root: string): Promise<void> {
-  await buildPrograms(root, [JUDGE, BUNDLER], root)
+/**
+ * @param root of a pristine tree
+ * @param tutorialJudge the path from the root of one more module, which the judge loads
+ */
+export async function buildJudge(root: string, tutorialJudge?: string): Promise<void> {
+  await buildPrograms(root, [JUDGE, BUNDLER, ...(tutorialJudge ? [bundleOf(tutorialJudge)] : [])], root)
+}
+
+export function bundleOf(source: string): string {
+  return source.replace(/ts$/, 'mjs')
 }
 
 /** @param programs places below `root`, and then below `outdir` */

@@ -22,6 +22,8 @@ export interface JudgingOptions {
   readonly bounds: Bounds
   /** The ids of the steps whose parts are judged, too, if they do not pass. */
   readonly partial?: readonly string[] | undefined
+  /** The path from the root of a module that exports a `TutorialJudge`. */
+  readonly tutorialJudge?: string | undefined
   readonly judge?: typeof judgeLab
 }
 
@@ -44,7 +46,7 @@ export async function judgeSubmission(
   const { parts } = options
   const tree = createPristineTree(parts, submission)
   try {
-    if (!options.judge) await buildJudge(tree.root)
+    if (!options.judge) await buildJudge(tree.root, options.tutorialJudge)
     const judge = async (lab: Lab) => {
       const begun = tree.edited.includes(lab.name)
       const grade = begun ? await limit(() => judgeBounded(lab, tree.root, options)) : gradeLab(lab, undefined)
@@ -63,10 +65,10 @@ export async function judgeSubmission(
 
 /** Results of an interrupted judge are dropped, and the earlier ones stay. */
 async function judgeBounded(lab: Lab, folder: string, options: JudgingOptions): Promise<LabGrade> {
-  const { judge = judgeLab, isolation, bounds, partial } = options
+  const { judge = judgeLab, isolation, bounds, partial, tutorialJudge } = options
   // It may have waited for its turn since before Ctrl-C.
   bounds.signal?.throwIfAborted()
-  const grade = await judge(lab, folder, isolation, bounds, partial)
+  const grade = await judge(lab, folder, isolation, bounds, partial, tutorialJudge)
   bounds.signal?.throwIfAborted()
   // The path of the tree is useless to the learner, and differs in each run.
   const relative = (text: string) => text.replaceAll(`${withSlashes(folder)}/`, '').replaceAll(folder + sep, '')

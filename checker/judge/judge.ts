@@ -4,9 +4,9 @@
  * A step scores when it passed, with at least one test. A step without a report scores nothing and says why.
  */
 import type { Lab } from '#course/catalog.ts'
-import type { GradeStatus, JudgedPart, JudgedStep, LabGrade, LessonProgress, StepGrade } from '../shared/results.ts'
+import type { GradeStatus, JudgedPart, JudgedStep, LabGrade, StepGrade } from '../shared/results.ts'
 import { type Execution, runJudge } from './judge-process.ts'
-import { JUDGE } from './judge-program.ts'
+import { bundleOf, JUDGE } from './judge-program.ts'
 import { isJudgedOverRpc } from './rpc/labs.ts'
 import type { Bounds, Isolation } from './sandbox/isolate.ts'
 import { ownerOf } from './sandbox/sandbox.ts'
@@ -19,6 +19,7 @@ const MAX_REPORT = 20_000
 /**
  * @param lab only the steps that it names are judged
  * @param partial the ids of the steps whose parts are judged, too
+ * @param tutorialJudge the path of its source. `buildJudge` must have bundled it
  */
 export async function judgeLab(
   lab: Lab,
@@ -26,9 +27,11 @@ export async function judgeLab(
   isolation: Isolation,
   bounds: Bounds,
   partial: readonly string[] = [],
+  tutorialJudge?: string,
 ): Promise<LabGrade> {
+  const options = tutorialJudge ? ['--tutorial', bundleOf(tutorialJudge)] : []
   const run = async (job: 'steps' | 'parts', ids: readonly string[], seed = bounds.seed) => {
-    const args = [JUDGE, job, String(lab.number), String(bounds.stuckAfterMs), isolation.name, ...ids]
+    const args = [JUDGE, job, String(lab.number), String(bounds.stuckAfterMs), isolation.name, ...ids, ...options]
     const execution = await runJudge(folder, args, { ...bounds, seed })
     const report = readReport(execution.report)
     await isolation.removeLeftovers?.(ownerOf(folder, lab.name)).catch((error: unknown) => {
@@ -77,9 +80,9 @@ export function gradeLab(lab: Lab, report?: Report, execution?: Execution): LabG
     if (!judged) return { ...nothing, ...explainSilence(execution) }
     const points = judged.status === 'passed' && judged.passed > 0 ? step.points : 0
     const texts = { detail: judged.detail.slice(0, MAX_DETAIL), report: judged.report.slice(0, MAX_REPORT) }
-    const lessons = report.lessons?.[step.id]
+    const added = report.addedFields?.[step.id]
     const otherFault = report.otherFaults?.[step.id]
-    return { ...judged, ...texts, ...shape, points, ...(lessons && { lessons }), ...(otherFault && { otherFault }) }
+    return { ...judged, ...texts, ...shape, points, ...added, ...(otherFault && { otherFault }) }
   })
   const { reaches = [], processorMs = 0 } = report ?? {}
   return {
@@ -106,8 +109,8 @@ export interface Report {
   readonly steps: readonly JudgedStep[]
   readonly processorMs?: number
   readonly reaches?: readonly string[]
-  /** By the id of a chapter's step. */
-  readonly lessons?: Readonly<Record<string, LessonProgress>>
+  /** A tutorial's own fields for the stored result, by the id of the step. */
+  readonly addedFields?: Readonly<Record<string, object>>
   /** By the id of a step that passes only with our code for the other steps. */
   readonly otherFaults?: Readonly<Record<string, string>>
   /** Of the one step whose parts were judged. */

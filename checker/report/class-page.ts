@@ -2,7 +2,6 @@
 
 import { counted } from '#kit/counted.ts'
 import { describeTotal, type FinalGrade, type FinalStep, finalSteps } from '../grade/final-grade.ts'
-import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
 import { hasAllFunctions } from '../grade/partial-credit.ts'
@@ -11,7 +10,6 @@ import type { Decisions, Question } from '../shared/decisions.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { type Answering, howToAnswer, questionsAboutClass, withAnswers } from './answers.ts'
 import { functionsSection } from './functions-section.ts'
-import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
@@ -25,16 +23,22 @@ export interface ClassRow {
 export interface CopyCounts {
   /** Groups of submissions with similar code. */
   readonly groups: number
-  /** Files of chapters that are like a checkpoint. */
-  readonly checkpoints: number
   readonly hasCommonCode?: boolean
+}
+
+/** What a tutorial adds to the pages about the class. An empty text adds nothing. */
+export interface AddedSections {
+  /** HTML about the students, which comes before the hardest steps. */
+  readonly progress?: string
+  /** HTML for the end of the class page. */
+  readonly end?: string
+  /** HTML for the end of the page of similar code, and the text of a link to that page. */
+  readonly copies?: string
+  readonly copiesLink?: string
 }
 
 const STUCK_STEPS = 10
 const TESTS_OF_STEP = 3
-const ABOUT_PROGRESS =
-  'The checker has tested the code against the lessons. What was written, watched or taken from a checkpoint is mostly ' +
-  "from the student's own record, which students can edit."
 const LEGEND =
   'One bar for each step, lab by lab: green passed, red did not pass, yellow has some functions that pass, ' +
   'grey is not finished. Point at a bar to read its step.'
@@ -44,7 +48,7 @@ export function classPage(
   rows: readonly ClassRow[],
   copies: CopyCounts,
   remarks: readonly string[] = [],
-  lessons: ClassLessons = { chapters: [], records: [] },
+  added: AddedSections = {},
   answering: Answering = {},
   functions?: Decisions['functions'],
 ): string {
@@ -69,16 +73,10 @@ export function classPage(
     escapeMarkup(grade.group ?? ''),
     final.isExcused ? 'excused' : describeTotal(final),
     final.lateDays > 0 ? `${counted(final.lateDays, 'day')} late` : '',
-    `<span class="steps">${grade.labs
-      .map((lab) =>
-        finalSteps(lab, final)
-          .map((step) => square(grade, step))
-          .join(''),
-      )
-      .join(' ')}</span>`,
+    `<span class="steps">${grade.labs.map((lab) => finalSteps(lab, final).map(square).join('')).join(' ')}</span>`,
     escapeMarkup(final.privateNote ?? ''),
   ])
-  const progress = progressSection(rows)
+  const { progress = '', end = '' } = added
   // If the assignment is about single functions, their table is what the reader has come for.
   const people = rows.map(({ grade }) => ({ link: link(grade), grade }))
   const ofFunctions = functionsSection(people, functions)
@@ -97,14 +95,11 @@ export function classPage(
     ...remarks.map((sentence) => `<p>${escapeMarkup(withFullStop(sentence))}</p>`),
     copies.hasCommonCode ? copiesLink('Most of the class shares the same code') : '',
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
-    copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
+    added.copiesLink ? copiesLink(added.copiesLink) : '',
     functions ? '' : ofFunctions,
     progress,
     stuck.length > 0 || progress === '' ? section('The hardest steps', stuck, 'Every step that was begun passes.') : '',
-    lessonsSection(
-      lessons,
-      rows.map(({ grade }) => grade),
-    ),
+    end,
   ]
   return pageOf('The class', parts.join('\n'))
 }
@@ -139,24 +134,12 @@ function reasonsToLook({ grade, final }: ClassRow): string[] {
   ]
 }
 
-/** Returns HTML, which is empty if nobody has begun a chapter. */
-function progressSection(rows: readonly ClassRow[]): string {
-  const lines = rows.flatMap(({ grade }) =>
-    progressOf(grade).map((progress) => {
-      const { step, title } = progress.step
-      return [link(grade), ...[`${step} ${title}`, describeCode(progress), describeWork(progress)].map(escapeMarkup)]
-    }),
-  )
-  if (lines.length === 0) return ''
-  return `${section('Who has come how far', lines, '')}<p><small>${ABOUT_PROGRESS}</small></p>`
-}
-
-/** Of those who began a step, how many does it not pass for? The table of lessons tells that for a chapter. */
+/** Of those who began a step, how many does it not pass for? Those who are still on a tutorial's way do not count. */
 function hardestSteps(rows: readonly ClassRow[]) {
   const steps = new Map<string, (StepGrade & FinalStep)[]>()
   for (const { grade, final } of rows) {
     for (const step of grade.labs.flatMap((lab) => finalSteps(lab, final))) {
-      const isMeant = step.status !== 'not begun' && !isInChapter(grade, step)
+      const isMeant = step.status !== 'not begun' && !step.progress?.isUnderWay
       if (isMeant) steps.set(step.step, [...(steps.get(step.step) ?? []), step])
     }
   }
@@ -188,20 +171,21 @@ function withFullStop(sentence: string): string {
   return /[.?!]$/.test(sentence) ? sentence : `${sentence}.`
 }
 
-function square(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
-  const title = escapeMarkup(`${step.step} ${step.title}: ${summaryOf(grade, step)}`)
-  const kind = isInChapter(grade, step) ? 'open' : kindOf(step)
+function square(step: StepGrade & FinalStep): string {
+  const title = escapeMarkup(`${step.step} ${step.title}: ${summaryOf(step)}`)
+  const kind = step.progress?.isUnderWay ? 'open' : kindOf(step)
   const hasRightPart = kind === 'open' && step.parts?.some(({ passed }) => passed)
   return `<span class="${hasRightPart ? 'partly' : kind}" title="${title}"></span>`
 }
 
-function link({ id, name }: SubmissionGrade): string {
+/** A link to the student's report. */
+export function link({ id, name }: SubmissionGrade): string {
   const shownId = id === name ? '' : ` <small>${escapeMarkup(id)}</small>`
   return `<a href="${encodeURIComponent(fileNameOf(id))}.html">${escapeMarkup(name)}</a>${shownId}`
 }
 
 /** @param rows cells as HTML */
-function section(title: string, rows: readonly (readonly string[])[], empty: string): string {
+export function section(title: string, rows: readonly (readonly string[])[], empty: string): string {
   const lines = rows.map((cells) => `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`)
   const body = rows.length > 0 ? `<div class="wide"><table>${lines.join('\n')}</table></div>` : `<p>${empty}</p>`
   return `<section><h2>${title}</h2>${body}</section>`

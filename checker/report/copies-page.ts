@@ -1,5 +1,5 @@
 /** Submissions with a similar structure, side by side. Whether one was copied is for people to decide. */
-import type { CopiedPair } from './copies/find-copies.ts'
+import type { CopiedPair } from './copies/compare-code.ts'
 import type { CopyGroup } from './copies/group-copies.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
@@ -8,23 +8,14 @@ import { escapeMarkup } from './plain-text.ts'
 const MAX_GROUPS = 100
 const MAX_PAIRS = 30
 
-const MAX_CHECKPOINTS = 500
-const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code that follows a lesson's text
-closely is like its checkpoint, too. So this is no sign of copying. What students share with a checkpoint does not count
-as shared between them.</p>`
-
 const ABOUT_COMMON = `<p>More than half of the class has the same code, which is neither given nor our solution. It may
 come from your lecture, from an assistant, or from one student. It does not count as shared between two students.</p>`
 
 /**
- * @param checkpoints pairs of a student and a checkpoint
  * @param common pairs of a student and the code that most of the class shares
+ * @param added HTML for the end of the page
  */
-export function copiesPage(
-  groups: readonly CopyGroup[],
-  checkpoints: readonly CopiedPair[],
-  common: readonly CopiedPair[],
-): string {
+export function copiesPage(groups: readonly CopyGroup[], common: readonly CopiedPair[], added = ''): string {
   const about = `<p>Names, comments and formatting are ignored, and given code does not count. Short steps have few good answers, and the last
 hint of a step contains most of its code. So look at the functions before you decide.</p>`
   const shown = groups.slice(0, MAX_GROUPS).map(({ lab, names, pairs }) => {
@@ -33,10 +24,7 @@ hint of a step contains most of its code. So look at the functions before you de
     return `<section>${parts.join('\n')}</section>`
   })
   const end = groups.length + common.length === 0 ? '<p>None.</p>' : more(groups.length - MAX_GROUPS, 'groups')
-  return pageOf(
-    'Similar code',
-    [about, ...commonSections(common), ...shown, end, checkpointSection(checkpoints)].join('\n'),
-  )
+  return pageOf('Similar code', [about, ...commonSections(common), ...shown, end, added].join('\n'))
 }
 
 function commonSections(common: readonly CopiedPair[]): string[] {
@@ -49,14 +37,7 @@ function commonSections(common: readonly CopiedPair[]): string[] {
   })
 }
 
-function checkpointSection(pairs: readonly CopiedPair[]): string {
-  if (pairs.length === 0) return ''
-  const shown = pairs.slice(0, MAX_CHECKPOINTS).map(pairSection)
-  const parts = ['<h2>Like a checkpoint</h2>', ABOUT_CHECKPOINTS, ...shown, more(pairs.length - shown.length, 'files')]
-  return `<section>${parts.join('\n')}</section>`
-}
-
-function pairSection({ names, share, functions }: CopiedPair): string {
+export function pairSection({ names, share, functions }: CopiedPair): string {
   const title = `${names.join(' and ')}: ${Math.round(share * 100)} % similar`
   const columns = functions.map((pair) => {
     return `<div class="pair">${pair.map((text) => `<pre>${escapeMarkup(text)}</pre>`).join('')}</div>`
@@ -64,6 +45,7 @@ function pairSection({ names, share, functions }: CopiedPair): string {
   return `<details><summary>${escapeMarkup(title)}</summary>${columns.join('\n')}</details>`
 }
 
-function more(count: number, noun: string): string {
+/** A paragraph about those that are not shown, if there are any. */
+export function more(count: number, noun: string): string {
   return count > 0 ? `<p>and ${count} more ${noun}</p>` : ''
 }

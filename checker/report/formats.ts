@@ -221,7 +221,7 @@ function check50Of(row: ClassRow): unknown {
     description: step.title,
     passed: { good: true, open: null, bad: false }[kindOf(step)],
     log: step.text.split('\n').filter(Boolean),
-    cause: step.status === 'passed' ? null : { rationale: summaryOf(row.grade, step), help: null },
+    cause: step.status === 'passed' ? null : { rationale: summaryOf(step), help: null },
     data: {},
     dependency: null,
   }))

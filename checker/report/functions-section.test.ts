@@ -40,7 +40,7 @@ const GRADES = [gradeOf('Priya', FUNCTIONS), gradeOf('Hal', FUNCTIONS.slice(0, 3
 /** The rows of the section with this title, as text. */
 function rowsOf(title: string, decisions: Decisions): string[] {
   const rows = GRADES.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
-  const page = classPage(rows, { groups: 0, checkpoints: 0 }, [], undefined, {}, decisions.functions)
+  const page = classPage(rows, { groups: 0 }, [], undefined, {}, decisions.functions)
   const section = page.split('<section>').find((each) => each.startsWith(`<h2>${title}`))!
   const textOf = (row: string) => row.replace(/(<[^>]*>|&nbsp;|\s)+/g, ' ').trim()
   return section.match(/<tr>.*?<\/tr>/g)!.map(textOf)

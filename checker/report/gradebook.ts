@@ -2,7 +2,6 @@
 
 import { type FinalGrade, type FinalStep, totalOf } from '../grade/final-grade.ts'
 import type { Cell } from '../grade/history.ts'
-import { type Progress, progressOf } from '../grade/lesson-progress.ts'
 import type { FilledColumn } from '../grade/reused-decisions.ts'
 import { round } from '../grade/weights.ts'
 import { columnsOf, isBlackboardTitle, named, numberIn, withoutGrouping } from '../intake/columns.ts'
@@ -27,6 +26,7 @@ export function gradesTable(rows: readonly ClassRow[]): string {
   const titleOf = ({ step }: FinalStep) => `step ${step}`
   const steps = [...new Set(rows.flatMap(({ final }) => final.steps.map(titleOf)))]
   const othersOf = (final: FinalGrade) => round(final.points - totalOf(final.steps).points)
+  const progressCells = ({ progress }: FinalStep) => progress?.cells ?? []
   const others = rows.some(({ final }) => othersOf(final) !== 0) ? [OTHER_POINTS] : []
   const lines = rows.map(({ grade, final }) => ({
     id: plainText(grade.id),
@@ -40,25 +40,15 @@ export function gradesTable(rows: readonly ClassRow[]): string {
     'days late': String(final.lateDays),
     ...Object.fromEntries(final.steps.map((step) => [titleOf(step), final.isMissing ? '' : String(step.points)])),
     [OTHER_POINTS]: final.isMissing ? '' : String(othersOf(final)),
-    ...Object.fromEntries(progressOf(grade).flatMap(progressCells)),
+    ...Object.fromEntries(final.steps.flatMap(progressCells)),
   }))
-  const begun = rows.flatMap(({ grade }) => progressOf(grade))
-  const inOrder = begun.toSorted((a, b) => a.step.step.localeCompare(b.step.step, 'en', { numeric: true }))
-  const lessons = new Set(inOrder.flatMap(progressCells).map(([title]) => title))
+  const begun = rows.flatMap(({ final }) => final.steps.filter(({ progress }) => progress))
+  const inOrder = begun.toSorted((a, b) => a.step.localeCompare(b.step, 'en', { numeric: true }))
+  const ofProgress = new Set(inOrder.flatMap(progressCells).map(([title]) => title))
   return writeTable(
-    ['id', 'name', 'status', 'points', 'maximum', 'days late', ...steps, ...others, ...lessons, 'question'],
+    ['id', 'name', 'status', 'points', 'maximum', 'days late', ...steps, ...others, ...ofProgress, 'question'],
     lines,
   )
-}
-
-function progressCells({ step: { step }, passes, checkpoint, written, watched }: Progress): [string, string][] {
-  return [
-    [`${step} lesson`, String(passes?.highest ?? '')],
-    [`${step} lesson name`, passes?.name ?? ''],
-    [`${step} checkpoint`, String(checkpoint || '')],
-    [`${step} written`, String(written ?? '')],
-    [`${step} only watched`, String(watched ?? '')],
-  ]
 }
 
 /** False for points that must reach no gradebook: those in doubt, and those of an earlier run if judging has failed. */

@@ -140,7 +140,7 @@ describe('reports', () => {
       const table = tableOf([grade], createPaint(false))
       return [
         studentPage(grade, row.final),
-        classPage([row], { groups: 0, checkpoints: 0 }),
+        classPage([row], { groups: 0 }),
         junitOf([grade]),
         table,
         JSON.stringify(platforms),
@@ -176,7 +176,7 @@ describe('reports', () => {
   })
 
   it('end the sentences of the class page with one full stop', () => {
-    const page = classPage([], { groups: 0, checkpoints: 0 }, ['Nothing was handed in: Hugo Sand', 'That is all.'])
+    const page = classPage([], { groups: 0 }, ['Nothing was handed in: Hugo Sand', 'That is all.'])
     for (const text of ['0 students have handed in.', 'Nothing was handed in: Hugo Sand.', 'That is all.'])
       expect(page).toContain(`<p>${text}</p>`)
   })
@@ -485,11 +485,6 @@ describe('the ends of the arithmetic', () => {
       'late, extra and oral': '0.02',
     })
     expect(tableOf([lee], createPaint(false), decisions)).toMatch(/ 10 +1\.88 +7\.5 +19\.38 of 22\.5/)
-  })
-
-  it('a chapter gives the share of its lessons', () => {
-    const chapter = step('3.13', 'wrong', { lessons: { highest: 4, count: 16 } })
-    expect(finalGrade(gradeOf('104', 'Lee', [chapter]), { partial: 'all' }).points).toBe(2.5)
   })
 
   it('a stored result without parts opens, and its partial credit is a question', () => {

@@ -3,7 +3,6 @@
 import { counted } from '#kit/counted.ts'
 import { indent, wrap } from '#terminal/layout.ts'
 import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
-import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { hasAllFunctions } from '../grade/partial-credit.ts'
 import { describeMissingFile } from '../grade/questions.ts'
@@ -26,7 +25,7 @@ export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
   for (const lab of grade.labs) {
     lines.push(headingOf(lab), '')
     for (const step of toldSteps(lab, final)) {
-      lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(grade, step)}`)
+      lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(step)}`)
       const report = explain(grade, step)
       if (report !== '') lines.push('', ...indent(report.split('\n'), 6), '')
     }
@@ -65,7 +64,7 @@ function describeGrade(final: FinalGrade): string {
 function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): string {
   const steps = toldSteps(lab, final).map((step) => {
     const title = `<span class="${kindOf(step)}">${MARKS[kindOf(step)]}</span> ${step.step} ${escapeMarkup(titleOf(step))}`
-    const line = `${title} <small>${escapeMarkup(summaryOf(grade, step))}</small>`
+    const line = `${title} <small>${escapeMarkup(summaryOf(step))}</small>`
     const report = explain(grade, step)
     if (report === '') return `<p class="step">${line}</p>`
     const open = kindOf(step) === 'bad' ? ' open' : ''
@@ -104,9 +103,9 @@ function titleOf({ title, star }: StepGrade): string {
   return `${title}${star ? ' ★' : ''}`
 }
 
-export function summaryOf(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
-  const progress = progressIn(grade, step)
-  return `${resultOf(step)}, ${describePoints(step)}${progress ? `; ${describeProgress(progress)}` : ''}`
+export function summaryOf(step: StepGrade & FinalStep): string {
+  const { progress } = step
+  return `${resultOf(step)}, ${describePoints(step)}${progress ? `; ${progress.summary}` : ''}`
 }
 
 function resultOf({ status, share, passed, total, leftOut, parts }: StepGrade & FinalStep): string {

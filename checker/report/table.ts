@@ -4,7 +4,6 @@ import { versionNumber } from '#course/version-number.ts'
 import { padEnd } from '#terminal/layout.ts'
 import type { Paint } from '#terminal/paint.ts'
 import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
-import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
 import { createNamer } from '../intake/roster.ts'
@@ -68,7 +67,7 @@ export function tableOf(
     for (const lab of grade.labs) {
       lines.push(labRow({ ...lab, steps: finalSteps(lab, final) }, titleWidth, cellWidth, steps, paint))
     }
-    for (const each of progressOf(grade)) lines.push(`    ${each.step.step} ${describeProgress(each)}`)
+    for (const { step, progress } of final.steps) if (progress) lines.push(`    ${step} ${progress.summary}`)
     lines.push(...remarks)
     for (const source of grade.replaced ?? []) lines.push(`    does not count: ${plainLine(source)}`)
     lines.push('')

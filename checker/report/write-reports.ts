@@ -6,8 +6,7 @@
  */
 
 import { resolve } from 'node:path'
-import { finalGrade } from '../grade/final-grade.ts'
-import { isInChapter } from '../grade/lesson-progress.ts'
+import { finalGrade, finalSteps } from '../grade/final-grade.ts'
 import { fileNameOf, openStore } from '../grade/store.ts'
 import { isFromMoodle } from '../intake/owners.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
@@ -16,13 +15,12 @@ import type { Decisions } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import type { Student } from '../shared/submission.ts'
 import type { Answering } from './answers.ts'
-import { type ClassRow, classPage } from './class-page.ts'
-import type { CopiedPair } from './copies/find-copies.ts'
+import { type AddedSections, type ClassRow, classPage } from './class-page.ts'
+import type { CopiedPair } from './copies/compare-code.ts'
 import { groupCopies } from './copies/group-copies.ts'
 import { copiesPage } from './copies-page.ts'
 import { jsonOf, junitOf } from './formats.ts'
 import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
-import type { ClassLessons } from './lessons-section.ts'
 import { plainJson, plainLine } from './plain-text.ts'
 import { GRADEBOOK, HAND_IN_FILES, ORAL_FILES, openResults, reportsOf } from './results-folder.ts'
 import { studentPage, studentText } from './student-page.ts'
@@ -37,7 +35,7 @@ export interface ReportOptions {
   /** Its column for these points. */
   readonly column?: string | undefined
   readonly copies?: readonly CopiedPair[] | undefined
-  readonly lessons?: ClassLessons | undefined
+  readonly addSections?: ((rows: readonly ClassRow[]) => AddedSections) | undefined
   readonly roster?: Roster | undefined
   /** Students who have handed in, but whose work was left out of the run. */
   readonly unjudged?: readonly Student[]
@@ -60,7 +58,7 @@ export function writeReports(
   isolation: Isolation,
   options: ReportOptions = {},
 ): string[] {
-  const { decisions, gradebook, column, copies = [], lessons, roster, remarks = [] } = options
+  const { decisions, gradebook, column, copies = [], addSections, roster, remarks = [] } = options
   const byName = grades.toSorted((a, b) => a.name.localeCompare(b.name))
   const rows: ClassRow[] = byName.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
   const files = new Map<string, string>()
@@ -80,15 +78,15 @@ export function writeReports(
 
   const filled = gradebook ? fillGradebook(gradebook, rows, column, roster, decisions?.keptCells) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
-  const groups = groupCopies(copies.filter(({ isCheckpoint, isCommon }) => !isCheckpoint && !isCommon))
+  const groups = groupCopies(copies.filter(({ isCommon }) => !isCommon))
   const common = copies.filter(({ isCommon }) => isCommon)
-  const checkpoints = copies.filter(({ isCheckpoint }) => isCheckpoint)
-  const counts = { groups: groups.length, checkpoints: checkpoints.length, hasCommonCode: common.length > 0 }
+  const added = addSections?.(rows)
+  const counts = { groups: groups.length, hasCommonCode: common.length > 0 }
   write(
     'class.html',
-    classPage(rows, counts, [...sentences, ...remarks], lessons, options.answering, decisions?.functions),
+    classPage(rows, counts, [...sentences, ...remarks], added, options.answering, decisions?.functions),
   )
-  write('copies.html', copiesPage(groups, checkpoints, common))
+  write('copies.html', copiesPage(groups, common, added?.copies))
   write('grades.csv', gradesTable(rows))
   if (filled) write(GRADEBOOK, filled.text)
   write('junit.xml', junitOf(all))
@@ -131,7 +129,7 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
   }
   const owned = Object.keys(decisions.owners ?? {})
   const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
-  const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
+  const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyUnderWay(row)
   const unused = [
     ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),
     ...owned.filter((key) => !leftOut.includes(key) && !students.some(({ decidedAs }) => decidedAs === key)),
@@ -166,10 +164,10 @@ function differingOnlyInCase(ids: readonly string[]): string[] {
   return ids.filter((id) => counts.get(fileOf(id))! > 1)
 }
 
-/** A chapter gives its points at the end, so 0 points are usual in the middle of one. */
-function isOnlyInChapters(grade: SubmissionGrade): boolean {
-  const steps = grade.labs.flatMap((lab) => lab.steps)
-  const others = steps.filter((step) => !isInChapter(grade, step))
+/** The step of a tutorial gives its points at the end, so 0 points are usual on the way. */
+function isOnlyUnderWay({ grade, final }: ClassRow): boolean {
+  const steps = grade.labs.flatMap((lab) => finalSteps(lab, final))
+  const others = steps.filter(({ progress }) => !progress?.isUnderWay)
   return others.length < steps.length && others.every(({ status }) => status === 'not begun')
 }
 

@@ -1,4 +1,5 @@
 /** The instructor's decisions. `grade/read-decisions.ts` reads them from their file. */
+import type { ProgressRules } from './progress.ts'
 
 /** What an assignment's file is about. Each field stands for an option of the command. */
 export interface Subject {
@@ -49,6 +50,8 @@ export interface Decisions {
   readonly keptCells?: ReadonlyMap<string, string>
   /** Not in the file: those of its decisions that belong to another assignment. */
   readonly reused?: readonly ReusedDecision[]
+  /** Not in the file: how the steps of a tutorial count before they are finished. */
+  readonly tutorial?: ProgressRules | undefined
   /** The results of hidden tests that students see. Default: `count`. */
   readonly hidden?: HiddenTestVisibility
 }

@@ -1,6 +1,6 @@
 /** The results of a step, a lab and a submission, as the judge gives them and the result files keep them. */
 import type { StepStatus } from '#course/runner/outcomes/outcome.ts'
-import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from './submission.ts'
+import type { AmbiguousFile, Doubt, NotedPasses, Student } from './submission.ts'
 
 export type IsolationName = 'process' | 'namespace' | 'docker' | 'pod'
 
@@ -37,22 +37,11 @@ export interface JudgedPart {
 
 export type PartDoubt = 'not mixed' | 'not loaded' | 'timeout' | 'own state'
 
-export interface LessonProgress {
-  /** The position of the highest lesson that passes, or 0. */
-  readonly highest: number
-  /** Its name, which stays when a later version inserts a lesson. */
-  readonly name?: string | undefined
-  /** How many lessons the chapter has. */
-  readonly count: number
-}
-
 export interface StepGrade extends JudgedStep {
   readonly title: string
   readonly star: boolean
   readonly points: number
   readonly maxPoints: number
-  /** Only the step of a chapter has it, if its file is begun. It gives points only as partial credit. */
-  readonly lessons?: LessonProgress
   /** They are judged for partial credit and for the class page, if the step has not passed. Empty if the time did not suffice to judge them. */
   readonly parts?: readonly JudgedPart[]
 }
@@ -114,5 +103,4 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'>, NotedPasses {
   readonly ambiguous?: readonly AmbiguousFile[]
   readonly doubts?: readonly Doubt[]
   readonly remarks?: readonly string[]
-  readonly lessonHistory?: LessonHistory
 }

@@ -63,16 +63,3 @@ export interface AmbiguousFile {
   readonly path: string
   readonly steps: readonly string[]
 }
-
-/** What the record and the file say about one chapter: see `intake/lesson-history.ts`. */
-export interface ChapterHistory {
-  /** The positions of the lessons whose checkpoint the student has taken, in order. */
-  readonly checkpoints: readonly number[]
-  /** How many lessons the student has passed with their own code. Undefined if the record has nothing on the chapter. */
-  readonly written?: number
-  /** In how many lessons they have only answered, or watched our lines. */
-  readonly watched?: number
-}
-
-/** By the id of the chapter's step. */
-export type LessonHistory = Readonly<Record<string, ChapterHistory>>

@@ -7,6 +7,7 @@ import { stepFilter } from '#course/runner/session/selection.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { UsageError, wholeNumber } from '#terminal/usage-error.ts'
 import type { HandInAssignment } from '../../checker/add-ons/hand-ins.ts'
+import type { Tutorial, TutorialModule } from '../../checker/add-ons/tutorial.ts'
 import type { Setup } from '../../checker/grade/history.ts'
 import { onlySteps } from '../../checker/grade/merge.ts'
 import { readDecisions } from '../../checker/grade/read-decisions.ts'
@@ -17,6 +18,7 @@ import { isHidden, visibleIdOf, withHiddenTests } from '../../checker/judge/hidd
 import type { Answering } from '../../checker/report/answers.ts'
 import { columnToFill } from '../../checker/report/gradebook.ts'
 import type { Decisions, Subject } from '../../checker/shared/decisions.ts'
+import { loadAddOns } from '../launch/add-ons.ts'
 import { answeringFor, describeBasis } from './answering.ts'
 import { OPTION_OF } from './assignment-file.ts'
 import { decisionsFile, type Flags } from './flags.ts'
@@ -28,6 +30,8 @@ const WORKERS = '10'
 export interface Task {
   /** Undefined if labs are graded. */
   readonly handIns: HandInAssignment | undefined
+  /** Undefined if no add-on brings one. */
+  readonly tutorial: Tutorial | undefined
   /** All labs that a submission can contain. */
   readonly catalog: readonly Lab[]
   /** The labs with only the steps that are graded. */
@@ -96,8 +100,11 @@ export async function readTask(values: Flags): Promise<Task> {
     return { ...setupOf({ ...values, overrides }, labs, decisions, undefined), options: [] }
   }
   const answering = { ...answeringFor(values), basis: describeBasis(values, handIns ? steps : asked, decisions) }
+  const [addOn] = await loadAddOns<TutorialModule>('tutorial')
+  const tutorial = addOn?.createTutorial(root)
   return {
     handIns,
+    tutorial,
     catalog,
     labs,
     steps,
@@ -109,7 +116,7 @@ export async function readTask(values: Flags): Promise<Task> {
     seed,
     answering,
     roster,
-    decisions,
+    decisions: { ...decisions, tutorial },
     reuse,
     setup,
     otherSetup,

@@ -2,11 +2,10 @@
 
 import { resolve } from 'node:path'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
 import { finalGrade } from '../../checker/grade/final-grade.ts'
 import { type History, writeHistory } from '../../checker/grade/history.ts'
 import type { gradeAll, RunOptions } from '../../checker/grade/run.ts'
-import { type Delivery, groupByWork } from '../../checker/intake/deliveries.ts'
+import type { Delivery } from '../../checker/intake/deliveries.ts'
 import type { ClassRow } from '../../checker/report/class-page.ts'
 import { authorsOf, findCopies } from '../../checker/report/copies/find-copies.ts'
 import { writeFeedback } from '../../checker/report/feedback.ts'
@@ -36,15 +35,16 @@ export interface Results {
 
 /** Returns sentences that say what was written. */
 export async function writeResults(out: string, values: Flags, task: Task, results: Results): Promise<string[]> {
-  const { handIns, labs, steps, asked, roster } = task
+  const { handIns, tutorial, labs, steps, asked, roster } = task
   const { run, all, chosen, remarks, history, isFirstRun, grades: reported } = results
   const { decisions, withoutRow, missing } = results.reviewed
   const sentences: string[] = []
   const gradebook = values.gradebook && resolve(values.gradebook)
-  const copies = handIns ? [] : await findCopies(root, labs, authorsOf(all, labs), run.bounds.signal)
+  const { signal } = run.bounds
+  const authors = handIns ? [] : authorsOf(all, labs)
+  const copies = await findCopies(root, labs, authors, { offeredCode: tutorial?.offeredCode, signal })
+  const addSections = await tutorial?.prepareSections({ labs, deliveries: all, authors }, signal)
   const unjudged = all.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
-  const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
-  const lessons = { chapters: readChapters(root), records }
 
   const replacesOthers = history.reported !== steps.join()
   const answering = { ...task.answering, withoutRow }
@@ -55,7 +55,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
     gradebook,
     column,
     copies,
-    lessons,
+    addSections,
     roster,
     unjudged,
     remarks,

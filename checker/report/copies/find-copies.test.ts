@@ -9,11 +9,11 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { readCheckpoints } from '#lessons/engine/checkpoints.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
 import { copiesPage } from '../copies-page.ts'
-import { type Author, findCopies, SOLUTION } from './find-copies.ts'
+import type { Author } from './compare-code.ts'
+import { findCopies, SOLUTION } from './find-copies.ts'
 import { groupCopies } from './group-copies.ts'
+import { OWN } from './own-code.fixture.ts'
 
 const lab = readCatalog().find((each) => each.number === 3)!
 const stubs = generateStubTree(root, lab.name).files
@@ -33,9 +33,7 @@ const pairs = async (...authors: Author[]) =>
 
 describe('code that is alike', () => {
   it('is found under other names and in another format', async () => {
-    const copies = (await findCopies(root, [lab], [author('ann', new Map(renamed))])).filter(
-      (pair) => !pair.isCheckpoint,
-    )
+    const copies = await findCopies(root, [lab], [author('ann', new Map(renamed))])
     expect(copies.map(({ names }) => names)).toEqual([['ann', SOLUTION]])
     const [first] = copies
     expect(first?.share).toBeGreaterThan(0.9)
@@ -61,7 +59,7 @@ describe('code that is alike', () => {
     const authors = [...'abcdefghij'].map((name, at) => author(name, at < 8 ? new Map([['own.ts', OWN]]) : stubs))
     const copies = await findCopies(root, [lab], authors)
     expect(copies.map(({ names, isCommon }) => isCommon && names[0])).toEqual([...'abcdefgh'])
-    expect(copiesPage([], [], copies)).toMatch(/Lab 3: most of the class shares the same code.*a · b/s)
+    expect(copiesPage([], copies)).toMatch(/Lab 3: most of the class shares the same code.*a · b/s)
   })
 
   it('is one group for seven equal submissions', async () => {
@@ -78,45 +76,12 @@ describe('code that is alike', () => {
   it('is no longer searched for after Ctrl-C', async () => {
     const interrupt = new AbortController()
     setImmediate(() => interrupt.abort())
-    await expect(findCopies(root, [lab], [author('ann', solved)], interrupt.signal)).rejects.toThrow('aborted')
+    await expect(findCopies(root, [lab], [author('ann', solved)], { signal: interrupt.signal })).rejects.toThrow(
+      'aborted',
+    )
   })
 
   it('is not what was given', async () => {
     expect(await pairs(author('ann', stubs), author('bob', stubs))).toEqual([])
   })
 })
-
-describe('the file of a chapter', () => {
-  const checkpoints = readCheckpoints(root, readChapters(root).find(({ id }) => id === 'scheduler')!)
-  const withFile = (name: string, text: string) => author(name, new Map([['small-scheduler.ts', text]]))
-
-  it('is marked if it is like a checkpoint, and pairs no students who took the same one', async () => {
-    const renamed = checkpoints[10]!.replaceAll(/\bnode\b/g, 'machine')
-    const authors = [withFile('ann', checkpoints[10]!), withFile('bob', renamed), withFile('cid', checkpoints.at(-1)!)]
-    expect((await findCopies(root, [lab], authors)).map(({ names, isCheckpoint }) => [...names, isCheckpoint])).toEqual(
-      [
-        ['ann', 'checkpoint 10 of "scheduler"', true],
-        ['bob', 'checkpoint 10 of "scheduler"', true],
-        ['cid', 'the last checkpoint of "scheduler", which is its solution', true],
-      ],
-    )
-  })
-
-  it('is like nothing while it is the start file', async () => {
-    expect(await pairs(withFile('ann', checkpoints[0]!), withFile('bob', checkpoints[0]!))).toEqual([])
-  })
-
-  it('still pairs students who share code of their own', async () => {
-    const text = `${checkpoints[10]}\n${OWN}`
-    expect(await pairs(withFile('ann', text), withFile('bob', text))).toContain('ann and bob')
-  })
-})
-
-/** Something that no solution has, and long enough to say something. */
-const OWN = Array.from({ length: 12 }, (_, n) => {
-  const operators = ['+', '-', '*', '/', '%', '&', '|', '^']
-  const lines = operators.map(
-    (operator, at) => `  if (total ${operator} ${n} > a[${at}]) total = total ${operators[(at + n) % 8]} a[${at}]`,
-  )
-  return `export function f${n}(a: number[]): number {\n  let total = ${n}\n${lines.join('\n')}\n  return total\n}\n`
-}).join('\n')

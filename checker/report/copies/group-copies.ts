@@ -1,6 +1,6 @@
 /** Joins similar pairs to groups, so that seven equal submissions are one finding and not 21. */
 import type { Lab } from '#course/catalog.ts'
-import type { CopiedPair } from './find-copies.ts'
+import type { CopiedPair } from './compare-code.ts'
 
 export interface CopyGroup {
   readonly lab: Lab

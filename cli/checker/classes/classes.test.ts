@@ -36,7 +36,7 @@ vi.mock('../../../checker/intake/deep-files.ts', () => ({
   setAsideDeepFiles: (deliveries: unknown) => deliveries,
 }))
 vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
-vi.mock('#lessons/engine/read-chapters.ts', () => ({ readChapters: () => [] }))
+vi.mock('../../launch/add-ons.ts', () => ({ loadAddOns: async () => [] }))
 // On a busy machine, each of a zip's many small reads would wait for another thread.
 vi.mock('yauzl', async (importOriginal) => {
   const yauzl = await importOriginal<typeof import('yauzl')>()

@@ -33,7 +33,7 @@ vi.mock('../../../checker/intake/deep-files.ts', () => ({
   setAsideDeepFiles: (deliveries: unknown) => deliveries,
 }))
 vi.mock('../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
-vi.mock('#lessons/engine/read-chapters.ts', () => ({ readChapters: () => [] }))
+vi.mock('../../launch/add-ons.ts', () => ({ loadAddOns: async () => [] }))
 
 const home = process.cwd()
 let place: string

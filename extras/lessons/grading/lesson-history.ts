@@ -7,14 +7,15 @@
 
 import { basename } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import type { Chapter } from '#lessons/engine/lesson.ts'
-import { codeOf } from '#lessons/engine/lesson-code.ts'
-import { readChapterCode } from '#lessons/engine/read-chapter-code.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
-import type { LessonRecord, LessonRecords } from '#lessons/engine/record.ts'
-import type { ChapterHistory } from '../shared/submission.ts'
-import type { Delivery } from './deliveries.ts'
-import { readNote } from './take-in.ts'
+import type { Delivery } from '../../../checker/intake/deliveries.ts'
+import { readNote } from '../../../checker/intake/take-in.ts'
+import type { Chapter } from '../engine/lesson.ts'
+import { codeOf } from '../engine/lesson-code.ts'
+import { readChapterCode } from '../engine/read-chapter-code.ts'
+import { readChapters } from '../engine/read-chapters.ts'
+import type { LessonRecord, LessonRecords } from '../engine/record.ts'
+import type { ChapterHistory } from './lesson-results.ts'
+import { lessonRecordsOf } from './submitted-record.ts'
 
 const COMMENT_LINE = /^(\/\/|\/?\*)/
 
@@ -26,13 +27,19 @@ export function withLessonHistory(root: string, deliveries: readonly Delivery[],
     .filter(({ step }) => steps.includes(step))
     .map((chapter) => ({ chapter, checkpoints: checkpointsByCode(root, chapter) }))
   return deliveries.map((delivery) => {
+    const records = lessonRecordsOf(delivery) ?? {}
     const entries = chapters.flatMap(({ chapter, checkpoints }) => {
       const file = delivery.work?.get(chapter.lab)?.get(basename(chapter.file))
       const sameAs = file === undefined ? undefined : checkpoints.get(bareCode(readNote(file) ?? ''))
-      const history = historyOf(chapter, delivery.lessonRecords ?? {}, sameAs)
-      return history.written !== undefined || history.checkpoints.length > 0 ? [[chapter.step, history]] : []
+      const history = historyOf(chapter, records, sameAs)
+      return history.written !== undefined || history.checkpoints.length > 0 ? [[chapter.step, history] as const] : []
     })
-    return entries.length > 0 ? { ...delivery, lessonHistory: Object.fromEntries(entries) } : delivery
+    if (entries.length === 0) return delivery
+    return {
+      ...delivery,
+      addedFields: { lessonHistory: Object.fromEntries(entries) },
+      needsNoCode: entries.every(([, { written }]) => written === 0),
+    }
   })
 }
 

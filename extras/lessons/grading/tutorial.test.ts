@@ -1,4 +1,4 @@
-/** What the checker tells about lessons: the highest one that passes, the submitted records, and the class page. */
+/** What the checker tells about lessons: the highest one that passes, the records, partial credit and the class page. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,16 +6,21 @@ import { buffer } from 'node:stream/consumers'
 import { pack } from 'tar-stream'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
-import type { Lesson } from '#lessons/engine/lesson.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
-import { answerRecord, type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '#lessons/engine/record.ts'
-import { receive } from './intake/deliveries.ts'
-import { MAX_RECORD_BYTES } from './intake/submitted-record.ts'
-import { zipOf } from './intake/zip-of.ts'
-import { highestLesson } from './judge/highest-lesson.ts'
-import { lessonsSection } from './report/lessons-section.ts'
-import type { SubmissionGrade } from './shared/results.ts'
+import { finalGrade } from '../../../checker/grade/final-grade.ts'
+import { merge } from '../../../checker/grade/merge.ts'
+import { receive } from '../../../checker/intake/deliveries.ts'
+import { MAX_RECORD_BYTES } from '../../../checker/intake/submitted-record.ts'
+import { zipOf } from '../../../checker/intake/zip-of.ts'
+import type { SubmissionGrade } from '../../../checker/shared/results.ts'
+import type { Lesson } from '../engine/lesson.ts'
+import { readChapters } from '../engine/read-chapters.ts'
+import { answerRecord, type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '../engine/record.ts'
+import { highestLesson } from './highest-lesson.ts'
+import { lessonsSection } from './lessons-section.ts'
+import { LESSON_RECORD, lessonRecordsOf } from './submitted-record.ts'
+import { createTutorial } from './tutorial.ts'
 
 const recordOf = (fields: Partial<LessonRecord>, id = 'scheduler-1') => ({ [id]: lessonRecordOf(fields) })
 
@@ -64,9 +69,9 @@ describe('a submitted record', () => {
   async function take(name: string, content?: Buffer) {
     if (content) writeFileSync(join(place, name), content)
     const scratch = mkdtempSync(join(place, 'scratch-'))
-    const [delivery] = await receive([join(place, name)], { labs: readCatalog(), scratch })
+    const [delivery] = await receive([join(place, name)], { labs: readCatalog(), scratch, recordFile: LESSON_RECORD })
     expect([...(delivery?.work?.keys() ?? [])]).toEqual(['03-scheduler'])
-    return delivery!
+    return { ...delivery!, lessonRecords: lessonRecordsOf(delivery!) }
   }
   const LEFT_OUT = [expect.stringContaining('was left out')]
 
@@ -83,6 +88,10 @@ describe('a submitted record', () => {
     expect((await take('ann.tar', await buffer(tar))).lessonRecords).toEqual(record)
     expect((await take('ann')).lessonRecords).toEqual(record)
     expect((await take('ann/labs')).lessonRecords).toEqual(record)
+  })
+
+  it('tells whose a download is', async () => {
+    expect((await take('my-labs.zip', zipWith(recordText(record, 'Ann Lee')))).student.id).toBe('Ann Lee')
   })
 
   it('is merged with those of other uploads', async () => {
@@ -117,6 +126,26 @@ describe('a submitted record', () => {
     symlinkSync(join(place, 'other.json'), join(place, 'ann', RECORD_FILE))
     const { lessonRecords, remarks } = await take('ann')
     expect([lessonRecords, remarks]).toEqual([undefined, LEFT_OUT])
+  })
+})
+
+describe('partial credit', () => {
+  const tutorial = createTutorial(repositoryRoot)
+  function gradeWith(highest: number): SubmissionGrade {
+    const result = { status: 'wrong', passed: 3, total: 4, detail: '', report: '', points: 0, maxPoints: 10 } as const
+    const lessons = { highest, count: 16 }
+    const step = { step: '3.13', title: 'A small scheduler', star: false, key: '', code: 'same', ...result, lessons }
+    const lab = { lab: 3, name: '03-scheduler', title: 'Scheduler', steps: [step], processorMs: 0, judgedApart: true }
+    return { id: '104', name: 'Lee', path: '', status: 'graded', points: 0, maxPoints: 10, labs: [lab] }
+  }
+
+  it('is the share of the lessons for a chapter', () => {
+    expect(finalGrade(gradeWith(4), { partial: 'all', tutorial }).points).toBe(2.5)
+  })
+
+  it('is remembered if the same code passes fewer lessons later', () => {
+    const [step] = merge(gradeWith(8), gradeWith(4), tutorial).labs[0]!.steps
+    expect(step?.earlier).toEqual({ points: 5, isSameCode: true, isPartial: true })
   })
 })
 

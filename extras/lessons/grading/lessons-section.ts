@@ -1,10 +1,11 @@
 /** The part of the class page that shows in which lessons people get stuck: a table for each chapter that is begun. */
 
-import type { Chapter, Lesson } from '#lessons/engine/lesson.ts'
-import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#lessons/engine/record.ts'
-import { hasNotWritten } from '../intake/lesson-history.ts'
-import type { SubmissionGrade } from '../shared/results.ts'
-import { escapeMarkup } from './plain-text.ts'
+import { escapeMarkup } from '../../../checker/report/plain-text.ts'
+import type { SubmissionGrade } from '../../../checker/shared/results.ts'
+import type { Chapter, Lesson } from '../engine/lesson.ts'
+import { firstAnswerOf, type LessonRecord, type LessonRecords } from '../engine/record.ts'
+import { hasNotWritten } from './lesson-history.ts'
+import type { StepWithLessons } from './lesson-results.ts'
 
 export interface ClassLessons {
   readonly chapters: readonly Chapter[]
@@ -33,7 +34,7 @@ to write and did not pass.`
 
 /** Returns HTML, which is empty if nobody has begun a chapter. */
 export function lessonsSection({ chapters, records }: ClassLessons, grades: readonly SubmissionGrade[]): string {
-  const steps = grades.flatMap(({ labs }) => labs.flatMap((lab) => lab.steps))
+  const steps: StepWithLessons[] = grades.flatMap(({ labs }) => labs.flatMap((lab) => lab.steps))
   const tables = chapters.flatMap((chapter) => {
     const highest = steps.flatMap(({ step, lessons }) => (step === chapter.step && lessons ? [lessons.highest] : []))
     const visits = chapter.lessons.map(({ id }) => records.flatMap((record) => record[id] ?? []))

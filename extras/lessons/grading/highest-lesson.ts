@@ -7,7 +7,7 @@
 import { writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { TestOutcome } from '#course/runner/outcomes/outcome.ts'
-import type { Chapter, Lesson } from '#lessons/engine/lesson.ts'
+import type { Chapter, Lesson } from '../engine/lesson.ts'
 
 /** Whether a scene passes, by its title. */
 export type SceneResults = ReadonlyMap<string, boolean>

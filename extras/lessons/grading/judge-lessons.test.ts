@@ -11,12 +11,13 @@ import { afterAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
-import { readCheckpoints } from '#lessons/engine/checkpoints.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
-import { gradeOne } from './grade/grade.ts'
-import { onlySteps } from './grade/merge.ts'
-import { namespaceIsolation, processIsolation } from './judge/sandbox/isolate.ts'
-import { whyNoNamespaces } from './judge/sandbox/namespace.ts'
+import { gradeOne } from '../../../checker/grade/grade.ts'
+import { onlySteps } from '../../../checker/grade/merge.ts'
+import { namespaceIsolation, processIsolation } from '../../../checker/judge/sandbox/isolate.ts'
+import { whyNoNamespaces } from '../../../checker/judge/sandbox/namespace.ts'
+import { readCheckpoints } from '../engine/checkpoints.ts'
+import { readChapters } from '../engine/read-chapters.ts'
+import { createTutorial } from './tutorial.ts'
 
 const BOUNDS = { timeoutMs: 600_000, stuckAfterMs: 60_000, outputBytes: 16_000_000 }
 const isolation = whyNoNamespaces() ? processIsolation : namespaceIsolation
@@ -29,7 +30,13 @@ it('tells the lesson of a checkpoint, and gives no points for it', { timeout: BO
   writeFiles(checkout, [[chapter.file, readCheckpoints(root, chapter)[5]!]])
   const labs = onlySteps(readCatalog(root), ({ id }) => id === chapter.step)
 
-  const grade = await gradeOne(checkout, { root, labs, isolation, bounds: BOUNDS })
+  const grade = await gradeOne(checkout, {
+    root,
+    labs,
+    isolation,
+    bounds: BOUNDS,
+    tutorialJudge: createTutorial(root).judge,
+  })
 
   expect(grade.labs[0]?.steps).toMatchObject([{ points: 0, lessons: { highest: 5, count: chapter.lessons.length } }])
 })

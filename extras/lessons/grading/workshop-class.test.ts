@@ -1,6 +1,6 @@
 /**
  * From the downloads of a workshop to the class page and the CSV. These tests use a fake judge, and
- * `lessons-in-sandbox.test.ts` uses the real one.
+ * `judge-lessons.test.ts` uses the real one.
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -9,20 +9,20 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { codeOf } from '#lessons/engine/lesson-code.ts'
-import { readChapterCode } from '#lessons/engine/read-chapter-code.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
-import { type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '#lessons/engine/record.ts'
-import { type GradingOptions, gradeDelivery } from './grade/grade.ts'
-import { onlySteps } from './grade/merge.ts'
-import { receive } from './intake/deliveries.ts'
-import { withLessonHistory } from './intake/lesson-history.ts'
-import { readTable } from './intake/spreadsheet.ts'
-import { zipOf } from './intake/zip-of.ts'
-import { gradeLab } from './judge/judge.ts'
-import type { KitParts } from './judge/pristine-tree.ts'
-import { processIsolation } from './judge/sandbox/isolate.ts'
-import { writeReports } from './report/write-reports.ts'
+import { type GradingOptions, gradeDelivery } from '../../../checker/grade/grade.ts'
+import { onlySteps } from '../../../checker/grade/merge.ts'
+import { receive } from '../../../checker/intake/deliveries.ts'
+import { readTable } from '../../../checker/intake/spreadsheet.ts'
+import { zipOf } from '../../../checker/intake/zip-of.ts'
+import { gradeLab } from '../../../checker/judge/judge.ts'
+import type { KitParts } from '../../../checker/judge/pristine-tree.ts'
+import { processIsolation } from '../../../checker/judge/sandbox/isolate.ts'
+import { writeReports } from '../../../checker/report/write-reports.ts'
+import { codeOf } from '../engine/lesson-code.ts'
+import { readChapterCode } from '../engine/read-chapter-code.ts'
+import { readChapters } from '../engine/read-chapters.ts'
+import { type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '../engine/record.ts'
+import { createTutorial } from './tutorial.ts'
 
 const chapter = readChapters(root).find(({ id }) => id === 'scheduler')!
 const { lessons } = chapter
@@ -63,10 +63,13 @@ beforeAll(async () => {
     const zip = zipOf([...files, { path: RECORD_FILE, content: recordText(records, name) }])
     writeFileSync(join(place, 'in', `my-labs-${name}.zip`), zip)
   }
-  const received = await receive([join(place, 'in')], { labs, scratch: join(place, 'scratch') })
-  const deliveries = withLessonHistory(root, received, labs)
+  const tutorial = createTutorial(root)
+  const search = { labs, scratch: join(place, 'scratch'), recordFile: tutorial.recordFile }
+  const received = await receive([join(place, 'in')], search)
+  const deliveries = tutorial.readRecords(received, labs)
   const grades = await Promise.all(deliveries.map((each) => gradeDelivery(each, judging(each.student.id))))
-  sentences = writeReports(join(place, 'out'), grades, processIsolation)
+  const addSections = await tutorial.prepareSections({ labs, deliveries, authors: [] })
+  sentences = writeReports(join(place, 'out'), grades, processIsolation, { decisions: { tutorial }, addSections })
 })
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
