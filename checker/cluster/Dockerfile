@@ -7,10 +7,13 @@ ARG BASE=node:24-slim
 FROM $BASE
 COPY node_modules /node_modules
 COPY package.json package-lock.json tsconfig.json /kit/
-COPY kit /kit/kit
+# The folders of kit/core/kit-folders.ts. A test compares the two.
 COPY checker /kit/checker
-COPY solutions /kit/solutions
+COPY cli /kit/cli
+COPY extras /kit/extras
+COPY kit /kit/kit
 COPY labs /kit/labs
+COPY solutions /kit/solutions
 WORKDIR /kit
 # Without this, each pod would translate a hundred modules.
 RUN ln -s /node_modules /kit/node_modules && node --import tsx --eval "import('/kit/checker/judge/judge-program.ts').then(({ buildPrograms }) => \

@@ -6,6 +6,7 @@ import type Dockerode from 'dockerode'
 import { importImage } from '#cluster/images/ensure-images.ts'
 import { librariesOf, placeOf } from '#cluster/images/host-program.ts'
 import { demoRecipe } from '#cluster/images/recipes.ts'
+import { kitFoldersIn } from '#kit/kit-folders.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
 import { connectEngine } from '../judge/sandbox/docker.ts'
@@ -14,8 +15,8 @@ import { versionOf } from './version.ts'
 
 const NAME = 'brain-and-muscle/checker'
 const BASE = `${NAME}-base:1`
-/** As in the Dockerfile. */
-const PARTS = ['package.json', 'package-lock.json', 'tsconfig.json', 'kit', 'checker', 'solutions', 'labs']
+/** The Dockerfile copies these, and the kit's folders. */
+const FILES = ['package.json', 'package-lock.json', 'tsconfig.json']
 /** An older version may still be in use. */
 const KEPT_MS = 24 * 60 * 60 * 1000
 
@@ -36,7 +37,7 @@ export async function ensureWorkerImage(
   progress('Making the image of the pods that grade …')
   await makeBase(docker, root)
   // Dockerode can make the archive, too, but compresses it, which takes longer than all the rest.
-  const { stdout: context } = spawn('tar', ['-cC', root, ...PARTS, ...packagesOf(root)])
+  const { stdout: context } = spawn('tar', ['-cC', root, ...FILES, ...kitFoldersIn(root), ...packagesOf(root)])
   const dockerfile = 'checker/cluster/Dockerfile'
   const options = { dockerfile, t: image, buildargs: { BASE }, abortSignal: signal }
   await untilDone(docker, await docker.buildImage(context, options))

@@ -9,6 +9,7 @@ import type { Files } from '#course/migrate/migrate-lab.ts'
 import { readReleasedStubs } from '#course/migrate/released-stubs.ts'
 import { RECORDED_STUBS } from '#course/migrate/releases.ts'
 import { generateStubTree, labNames, type StubTree } from '#course/stubs/stub-tree.ts'
+import { kitFoldersIn } from '#kit/kit-folders.ts'
 import { copyWithoutJunk } from '#kit/system/copy.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
@@ -44,25 +45,16 @@ export interface PristineTree {
 /** The folder of a process that was just killed may still be in use. */
 const REMOVE_RETRIES = 10
 
-const COPIED = [
-  'kit',
-  'solutions',
-  'checker',
-  'cli',
-  'extras',
-  'package.json',
-  'package-lock.json',
-  'tsconfig.json',
-  'labs/tsconfig.json',
-]
+/** An installed kit has no lock file. */
+const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'labs/tsconfig.json']
 
 export function createPristineTree(parts: KitParts, submission: Submission): PristineTree {
   const { root: source, stubs, exports, hidden } = parts
+  // The labs are copied below, without the learner's files.
+  const folders = kitFoldersIn(source).filter((folder) => folder !== 'labs')
+  const files = FILES.filter((path) => existsSync(join(source, path)))
   const root = createFolderWithPackages('brain-and-muscle-checker-', packagesOf(source))
-  // An installed kit has no lock file.
-  for (const path of COPIED.filter((each) => existsSync(join(source, each)))) {
-    copyWithoutJunk(join(source, path), join(root, path))
-  }
+  for (const path of [...folders, ...files]) copyWithoutJunk(join(source, path), join(root, path))
   writeFileSync(join(root, EXPORTS), JSON.stringify([...exports]))
   const edited: string[] = []
   for (const [lab, tree] of stubs) {
