@@ -24,6 +24,8 @@ const TOOL_FOLDERS = new Map([
   ['cli', ['doctor', 'update']],
   ['authoring', ['gate', 'mutants']],
 ])
+/** The add-ons in a student's checkout, which may have more of them than this kit. Only their folders are the kit's. */
+export const IN_ADD_ON = /(^|\/)extras\/(incidents|lessons|site)(\/|$)/
 const MAX_DEPTH = 16
 
 /** The lab in the name of a folder or archive: `06-kube-proxy (1)` or `lab6`. */
@@ -79,10 +81,15 @@ export function findCode(folder: string, labs: readonly Lab[], within?: Lab): Wo
 
 /** All code and archives below a folder, wherever they lie, except in the kit's own folders. */
 export function listArrived(folder: string): SubmittedFile[] {
-  const isTheirs = (name: string, parts: readonly string[]) =>
-    parts.includes('src') || !(name.startsWith('.') || NOT_THEIRS.has(name) || name === 'lessons')
+  const isTheirs = (name: string, parts: readonly string[]) => parts.includes('src') || !isOfKit(name, parts)
   const isWanted = (name: string) => CODE.test(name) || ARCHIVE.test(name)
   return filesBelow(folder, isTheirs).filter(({ from, isLink }) => !isLink && isWanted(from.at(-1)!))
+}
+
+function isOfKit(name: string, parts: readonly string[]): boolean {
+  // Up to version 2.0, each lab had a folder of lessons.
+  if (name.startsWith('.') || NOT_THEIRS.has(name) || name === 'lessons') return true
+  return IN_ADD_ON.test([...parts, name].join('/'))
 }
 
 export interface SubmittedFile {

@@ -1,4 +1,4 @@
-/** A checkout has the folders `cli`, `tests` and `authoring`. A student may have folders of these names, too. */
+/** A checkout has the folders `cli`, `tests`, `authoring` and `extras`. A student may have folders of these names, too. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ import { findCode, listArrived } from './find-code.ts'
 import { unpack } from './unpack.ts'
 import { zipOf } from './zip-of.ts'
 
-const NAMES = ['cli', 'tests', 'authoring']
+const NAMES = ['cli', 'tests', 'authoring', 'extras']
 const PORTS = 'labs/03-scheduler/src/filters/ports.ts'
 
 const top = mkdtempSync(join(tmpdir(), 'kit-folders-'))
@@ -32,11 +32,16 @@ it.each(NAMES)("takes no file of the kit's folder %s for a student's", async (na
   expect(await handIn([PORTS, ...ours])).toEqual({ arrived: [PORTS], judged: ['filters/ports.ts'] })
 })
 
+it.each(NAMES)("takes no file of the kit's folder %s for a student's in a clone", (name) => {
+  const arrived = listArrived(repositoryRoot).map(({ from }) => from.join('/'))
+  expect(arrived.filter((path) => path.startsWith(`${name}/`))).toEqual([])
+})
+
 it.each(NAMES)('judges a helper in src/%s', async (name) => {
   const { judged } = await handIn([PORTS, `labs/03-scheduler/src/${name}/helper.ts`])
   expect(judged).toContain(`${name}/helper.ts`)
 })
 
-it.each(['cli', 'authoring'])("finds the code in a student's own folder %s", async (name) => {
+it.each(['cli', 'authoring', 'extras'])("finds the code in a student's own folder %s", async (name) => {
   expect(await handIn([`${name}/ports.ts`])).toEqual({ arrived: [`${name}/ports.ts`], judged: ['filters/ports.ts'] })
 })

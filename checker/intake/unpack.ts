@@ -28,6 +28,7 @@ import { symlinkOrPlaceholder, withAllowedCharacters } from '#kit/system/files.m
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
+import { IN_ADD_ON } from './find-code.ts'
 import { canvasReadings } from './owners.ts'
 import { MAX_RECORD_BYTES } from './submitted-record.ts'
 import { RejectedSubmission } from './take-in.ts'
@@ -168,7 +169,7 @@ class Target {
   }
 
   wants(path: string): boolean {
-    const isGiven = GIVEN.test(path) && !IN_SRC.test(path)
+    const isGiven = (GIVEN.test(path) || IN_ADD_ON.test(path)) && !IN_SRC.test(path)
     return !isIgnored(path) && this.#wanted.some((pattern) => pattern.test(path)) && !isGiven
   }
 

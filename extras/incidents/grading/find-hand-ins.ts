@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { type HandIn, parseHandIn } from '#incidents/hand-in.ts'
 import { isJunk, listFolder } from '#kit/system/junk-files.ts'
 import { copyNumber, JSON_FILE } from '../../../checker/intake/copy-names.ts'
+import { IN_ADD_ON } from '../../../checker/intake/find-code.ts'
 import type { HandInSearch } from '../../../checker/intake/find-submissions.ts'
 import { readNote, readRegularFile, type Work } from '../../../checker/intake/take-in.ts'
 import { INCIDENTS_FOLDER } from './incident-steps.ts'
@@ -16,7 +17,7 @@ const MAX_FILES = 100
 /** Levels of arrays and objects. An object of Kubernetes has about 20, and some thousands overflow the stack. */
 const MAX_NESTING = 500
 /** No hand-in lies in these folders of a checkout. */
-const SKIPPED = /^(\.git|node_modules|kit|extras|labs|solutions|checker)$/
+const SKIPPED = /^(\.git|node_modules|kit|labs|solutions|checker)$/
 
 export const HAND_IN_SEARCH: HandInSearch = {
   nothingFound: 'it contains no hand-in of an incident',
@@ -46,7 +47,8 @@ function holdsHandIns(folder: string, isOfOneStudent: boolean): boolean {
 function handInsBelow(folder: string, depth = 0): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name)
-    if (SKIPPED.test(entry.name) || isJunk(entry.name)) return []
+    const isAddOn = IN_ADD_ON.test(`${basename(folder)}/${entry.name}`)
+    if (SKIPPED.test(entry.name) || isAddOn || isJunk(entry.name)) return []
     if (entry.isDirectory()) return depth < MAX_DEPTH ? handInsBelow(path, depth + 1) : []
     const isRenamed = () => depth === 0 && JSON_FILE.test(entry.name) && readNote(path)?.includes('"moves"')
     return isNamedAsHandIn(entry.name) || isRenamed() ? [path] : []
