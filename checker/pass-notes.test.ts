@@ -9,7 +9,7 @@ import { readCatalog } from '#course/catalog.ts'
 import { prepareNotes } from '#course/passes/note-file.ts'
 import { NOTE_FILE } from '#course/passes/pass-note.ts'
 import { handInReminder, remindOfNotes } from '#course/passes/reminder.ts'
-import { VERSION_FILE } from '#incidents/kit-version.ts'
+import { EDITION_CHOICES } from '#course/stubs/stub-tree.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { finalGrade } from './grade/final-grade.ts'
 import { describeDelivery } from './grade/grade.ts'
@@ -125,7 +125,7 @@ describe('a pass note', () => {
     onTestFinished(() => told.mockRestore())
     const root = newFolder()
     writeFiles(join(root, SRC), Object.entries({ ...runAtHome(), 'queue.ts': code }))
-    if (isEdition) writeFiles(root, [[VERSION_FILE, '']])
+    if (isEdition) writeFiles(root, [[EDITION_CHOICES, '']])
     for (let run = 0; run < 3; run++) remindOfNotes(root)
     expect(told).toHaveBeenCalledTimes(reminders)
   })

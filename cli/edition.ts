@@ -24,19 +24,23 @@ import { type Lab, readCatalog } from '#course/catalog.ts'
 import { frontPageOf } from '#course/guides/guide-files.ts'
 import { readExports } from '#course/migrate/homes.ts'
 import { SMALL, select } from '#course/runner/session/selection.ts'
+import { EDITION_CHOICES, HANDED_OUT } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
 import { createProgressLine } from '#terminal/progress-line.ts'
 import { refuseRepeatedOptions } from '#terminal/repeated-options.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { loadAddOnEditions } from './edition/add-on-edition.ts'
 import { autograderFor, readGraded } from './edition/autograder.ts'
 import { type Choices, describeChanges, readChoices } from './edition/choices.ts'
 import { editionFiles } from './edition/edition-files.ts'
+import { hasLostHashes, isFree, isWorkshop } from './edition/folder-kind.ts'
 import { adviceAboutSteps } from './edition/moved-steps.ts'
 import { describeRecipes, removeRecipes } from './edition/recipes.ts'
 import { MINE } from './edition/teachers-changes.ts'
 import { adviceAboutReadme } from './edition/texts.ts'
-import { describeWritten, isFree, isWorkshop, writeEdition } from './edition/write-edition.ts'
+import { writeTeachersFolder } from './edition/write-teachers-folder.ts'
+import { describeWritten } from './edition/written.ts'
 
 const OPTIONS = {
   out: { type: 'string' },
@@ -52,7 +56,8 @@ export async function main(args: string[]): Promise<number> {
   const { folder, zip, labs: typed, withCheckpoints, withRecipes } = readOptions(args)
   const catalog = readCatalog()
   if (folder) refuseOtherFolder(folder)
-  const before = folder ? readChoices(folder, catalog) : undefined
+  const isAllNamed = [typed, withCheckpoints, withRecipes].every((option) => option !== undefined)
+  const before = folder ? choicesBefore(folder, catalog, isAllNamed) : undefined
   const gradedBefore = zip ? readGraded(zip) : undefined
   // Without --labs, an edition keeps its labs, and an autograder takes those of the edition, or else keeps its own.
   const named = typed ?? (before?.labs.length ? numbersOf(before.labs) : folder ? undefined : gradedBefore?.join())
@@ -101,6 +106,23 @@ function refuseOtherFolder(folder: string): void {
   if (isWorkshop(folder)) {
     throw new UsageError(`${folder} is a workshop with the solutions. Name an empty folder, or one with an edition.`)
   }
+  if (hasLostHashes(folder)) {
+    throw new UsageError(
+      `Nothing was written. ${folder} has lost its hidden file ${HANDED_OUT}, so a new version would undo your changes there.\n` +
+        'Put that file back, from Git or from a copy that you have handed out. Or name an empty folder, and make your changes again.',
+    )
+  }
+}
+
+/** @param isAllNamed whether the options make every choice, so that none needs the record */
+function choicesBefore(folder: string, catalog: readonly Lab[], isAllNamed: boolean): Choices | undefined {
+  const choices = readChoices(folder, catalog)
+  if (choices !== 'lost') return choices
+  if (isAllNamed) return undefined
+  throw new UsageError(
+    `Nothing was written. ${resolve(folder, EDITION_CHOICES)}, the record of your choices, is missing or damaged.\n` +
+      'Name them all again: --labs, --checkpoints or --no-checkpoints, and --recipes or --no-recipes.',
+  )
 }
 
 /** @param graded as the checker's `--lab` takes it */
@@ -115,20 +137,19 @@ function numbersOf(labs: readonly Lab[]): string {
   return labs.map(({ number }) => number).join()
 }
 
-async function write(folder: string, { labs, withCheckpoints, withRecipes }: Choices): Promise<void> {
+async function write(folder: string, choices: Choices): Promise<void> {
+  const { labs, withRecipes } = choices
   const progress = createProgressLine(process.stdout)
   progress.show('Writing the edition')
-  const files = await editionFiles(root, labs, { withCheckpoints, withRecipes })
-  const written = writeEdition(folder, files, readExports(root), 'beside')
+  const files = await editionFiles(root, labs, choices)
+  const written = writeTeachersFolder(folder, files, readExports(root))
   if (!withRecipes) removeRecipes(folder)
   progress.clear()
   const titles = labs.map((lab) => `${lab.number} (${lab.title})`).join(', ')
   console.log(`The edition with lab${labs.length > 1 ? 's' : ''} ${titles} is in ${folder}`)
-  console.log(
-    withCheckpoints
-      ? 'Its lessons have checkpoints, so students can read the solution of each chapter. --no-checkpoints removes them.'
-      : 'Its lessons have no checkpoints. --checkpoints adds them.',
-  )
+  for (const { describeChoices } of await loadAddOnEditions()) {
+    if (describeChoices) console.log(describeChoices(choices))
+  }
   console.log(describeRecipes(folder, withRecipes))
   const previous = written.previous && resolve(folder, written.previous)
   for (const line of describeWritten({ ...written, previous })) console.log(line)

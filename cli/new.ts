@@ -10,8 +10,10 @@ import { parseArgs } from 'node:util'
 import { readExports } from '#course/migrate/homes.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { hasEdition, isFree, isWorkshop } from './edition/folder-kind.ts'
 import { workshopFiles } from './edition/workshop-files.ts'
-import { describeWritten, hasEdition, isFree, isWorkshop, writeEdition } from './edition/write-edition.ts'
+import { writeStudentsFolder } from './edition/write-students-folder.ts'
+import { describeWritten } from './edition/written.ts'
 import { shellWord } from './shell/user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {
@@ -24,7 +26,7 @@ export async function main(args: string[]): Promise<number> {
       `${folder} is an edition for a class, and a workshop would add the solutions to it. Name an empty folder, or a workshop.`,
     )
   }
-  const written = writeEdition(folder, workshopFiles(root), readExports(root))
+  const written = writeStudentsFolder(folder, workshopFiles(root), readExports(root))
   console.log([`Your workshop is in ${folder}`, ...describeWritten(written)].join('\n'))
   const way = relative(process.cwd(), folder)
   console.log(`\nContinue with:\n${way ? `  cd ${shellWord(way)}\n` : ''}  npm run lab`)

@@ -18,6 +18,10 @@
  * @property {string} [benchmarks] more names for `npm run bench`
  * @property {string} [generatedText] one more page for `npm run stubs` to keep current
  * @property {AddedStepCheck} [stepCheck] one more check in `npm test -- --step 3.2`
+ * @property {string} [edition] turns the add-on's files into those of an edition: see `cli/edition/add-on-edition.ts`
+ * @property {string} [removable] a folder from which a teacher may delete files in an edition. All others come back
+ * @property {Readonly<Record<string, string>>} [formerPlaces] today's place of each file or folder that lay elsewhere up
+ * to version 2.0, so that an update finds what somebody has changed there. The most specific one comes first
  */
 
 /**
@@ -58,6 +62,18 @@ export const ADD_ONS = [
     ],
     chapters: 'extras/lessons/cli/chapters.ts',
     tutorial: 'extras/lessons/grading/tutorial.ts',
+    edition: 'extras/lessons/edition/lessons-edition.ts',
+    removable: 'extras/lessons/chapters',
+    formerPlaces: {
+      'labs/*/lessons': 'extras/lessons/chapters',
+      'kit/course/lessons/README.md': 'extras/lessons/README.md',
+      'kit/course/lessons/endings': 'extras/lessons/endings',
+      'kit/course/lessons/shop': 'extras/lessons/shop/flow',
+      'kit/course/lessons/terminal': 'extras/lessons/terminal',
+      'kit/course/lessons': 'extras/lessons/engine',
+      'kit/shop': 'extras/lessons/shop',
+      'cli/lesson.ts': 'extras/lessons/cli/lesson.ts',
+    },
   },
   {
     folder: 'extras/incidents',
@@ -72,6 +88,13 @@ export const ADD_ONS = [
     ],
     offer: 'extras/incidents/cli/offer.ts',
     handIns: 'extras/incidents/grading/assignment.ts',
+    edition: 'extras/incidents/edition/incidents-edition.ts',
+    formerPlaces: {
+      'kit/incidents': 'extras/incidents',
+      'cli/incident.ts': 'extras/incidents/cli/incident.ts',
+      'cli/incident': 'extras/incidents/cli',
+      'checker/incidents': 'extras/incidents/grading',
+    },
   },
   {
     folder: 'extras/site',
@@ -98,6 +121,14 @@ export const ADD_ONS = [
       claim: 'The puzzle accepts only right repairs',
       folder: 'extras/site/authoring/puzzles',
       test: 'extras/site/authoring/puzzles.test.ts',
+    },
+    edition: 'extras/site/edition/site-edition.ts',
+    formerPlaces: {
+      'kit/pages/frame/site.css': 'kit/pages/style/site.css',
+      'kit/pages/site': 'extras/site/build',
+      'kit/pages': 'extras/site',
+      'cli/import.ts': 'extras/site/cli/import.ts',
+      'cli/site.ts': 'extras/site/cli/site.ts',
     },
   },
 ]

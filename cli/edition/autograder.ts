@@ -8,12 +8,12 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { labNames } from '#course/stubs/stub-tree.ts'
-import { listFiles } from '#kit/system/file-tree.ts'
+import { listKitFiles } from '#kit/kit-folders.ts'
 import { UsageError } from '#terminal/usage-error.ts'
 import { type ZipEntry, zipOf } from '../../checker/intake/zip-of.ts'
+import { codeFiles } from './code-files.ts'
 import { template } from './texts.ts'
 
-const FOLDERS = ['kit', 'checker', 'cli', 'solutions']
 const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'labs/tsconfig.json', '.npmrc']
 const GRADED = 'labs.txt'
 /** It has a hash of all other files, which shows whether the teacher has changed the zip. */
@@ -22,13 +22,14 @@ const EXECUTABLE = 0o100755
 
 /** @param graded as the checker's `--lab` takes it */
 export function autograderFor(root: string, graded: readonly string[]): Buffer {
-  const parts = labNames(root).flatMap((name) => ['given', 'lessons', 'tests'].map((part) => `labs/${name}/${part}`))
-  const kit = [...FOLDERS, ...parts].flatMap((folder) =>
-    listFiles(join(root, folder), folder.endsWith('/tests')).map((path) => `${folder}/${path}`),
-  )
-  const own = labNames(root).flatMap((name) => ['lab.yaml', '.stubs.json'].map((path) => `labs/${name}/${path}`))
+  const ofLabs = labNames(root).flatMap((name) => [
+    `labs/${name}/lab.yaml`,
+    `labs/${name}/.stubs.json`,
+    ...listKitFiles(root, `labs/${name}/given`),
+    ...listKitFiles(root, `labs/${name}/tests`, true),
+  ])
   const entries = [
-    ...[...FILES, ...own, ...kit].map((path) => ({ path, content: readFileSync(join(root, path)) })),
+    ...[...FILES, ...codeFiles(root), ...ofLabs].map((path) => ({ path, content: readFileSync(join(root, path)) })),
     ...['setup.sh', 'run_autograder'].map((path) => ({ path, content: template(path), mode: EXECUTABLE })),
     { path: 'write-result.mjs', content: template('write-result.mjs') },
     { path: GRADED, content: graded.join(',') },

@@ -5,15 +5,13 @@ import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
-import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { EDITION_CHOICES, HANDED_OUT } from '#course/stubs/stub-tree.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
-import { readChapters } from '#lessons/engine/read-chapters.ts'
 import { main } from '../edition.ts'
 import { main as createWorkshop } from '../new.ts'
 import { readGraded } from './autograder.ts'
-import { describeChanges, readChoices } from './choices.ts'
-import { chapterFiles } from './lesson-files.ts'
-import { writeEdition } from './write-edition.ts'
+import { describeChanges, readChoices, recordOf } from './choices.ts'
+import { writeTeachersFolder } from './write-teachers-folder.ts'
 
 const catalog = readCatalog()
 const labs = (...numbers: number[]) => catalog.filter(({ number }) => numbers.includes(number))
@@ -28,16 +26,51 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function writeLab3(withCheckpoints: boolean): void {
-  const chapter = readChapters(root).find(({ step }) => step === '3.13')!
-  const files = chapterFiles(root, chapter, withCheckpoints).set('labs/03-scheduler/lab.yaml', '')
-  writeEdition(folder, files, new Map())
+const CHOICES = { labs: labs(3), withCheckpoints: true, withRecipes: false }
+
+/** An edition with only these files besides the lab's list of steps. */
+function writeLab3(files: Readonly<Record<string, string>> = { [EDITION_CHOICES]: recordOf(CHOICES) }): void {
+  writeTeachersFolder(folder, new Map(Object.entries({ 'labs/03-scheduler/lab.yaml': '', ...files })), new Map())
 }
 
-it.each([true, false])('reads the labs of an edition, and that it has checkpoints: %s', (withCheckpoints) => {
-  writeLab3(withCheckpoints)
-  writeFiles(folder, [['labs/03-scheduler/lessons/scheduler/mine.diff', '']])
-  expect(readChoices(folder, catalog)).toEqual({ labs: labs(3), withCheckpoints, withRecipes: true })
+it('reads the choices from the record, whatever files the teacher has added', () => {
+  writeLab3()
+  writeFiles(folder, [['labs/04-controllers/lab.yaml', '']])
+  expect(readChoices(folder, catalog)).toEqual(CHOICES)
+})
+
+it.each([true, false])('reads the choices of an edition of version 2.0 from its files: %s', (isChosen) => {
+  const chapter = 'labs/03-scheduler/lessons/scheduler'
+  const ofChoices: Record<string, string> = isChosen
+    ? { [`${chapter}/01-bind.diff`]: '', 'labs/.without-recipes': '' }
+    : {}
+  writeLab3({ [`${chapter}/00-start.diff`]: '', ...ofChoices })
+  writeFiles(folder, [[`${chapter}/mine.diff`, '']])
+  expect(readChoices(folder, catalog)).toEqual({ labs: labs(3), withCheckpoints: isChosen, withRecipes: !isChosen })
+})
+
+it.each([
+  [undefined, 'Name them all again'],
+  ['', 'Name them all again'],
+  ['null', 'Name them all again'],
+  ['{"version":1,"labs":[],"checkpoints":true,"recipes":true}', 'Name them all again'],
+  ['{"version":1,"labs":[3]}', 'Name them all again'],
+  ['{"version":2}', 'A newer version'],
+])('guesses nothing if the record is %j', async (record, message) => {
+  writeLab3()
+  if (record === undefined) rmSync(join(folder, EDITION_CHOICES))
+  else writeFileSync(join(folder, EDITION_CHOICES), record)
+  const before = readFiles(folder)
+  await expect(main(['--out', folder, '--labs', '3'])).rejects.toThrow(message)
+  expect(readFiles(folder)).toEqual(before)
+})
+
+it("refuses an edition that has lost its hashes, because it would undo the teacher's changes", async () => {
+  writeLab3({ 'kit/workshop/update/take-edition.ts': '', 'labs/03-scheduler/.stubs/queue.ts': '' })
+  rmSync(join(folder, HANDED_OUT))
+  const before = readFiles(folder)
+  await expect(main(['--out', folder])).rejects.toThrow(`has lost its hidden file ${HANDED_OUT}`)
+  expect(readFiles(folder)).toEqual(before)
 })
 
 it('names what a change removes, and how to keep it', () => {
@@ -62,7 +95,7 @@ it.each([
 })
 
 it('makes no workshop of an edition, and no edition of a workshop', async () => {
-  writeLab3(false)
+  writeLab3()
   const before = readFiles(folder)
   await expect(createWorkshop([folder])).rejects.toThrow('would add the solutions')
   expect(readFiles(folder)).toEqual(before)

@@ -1,31 +1,42 @@
-/** What a teacher has chosen for an edition. The choices stay when the edition is written again without options. */
+/**
+ * What a teacher has chosen for an edition. The edition has a record of the choices, so that they stay when it is
+ * written again without options.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import { HANDED_OUT } from '#course/stubs/stub-tree.ts'
+import { EDITION_CHOICES, HANDED_OUT } from '#course/stubs/stub-tree.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
-import { WITHOUT_RECIPES } from './recipes.ts'
-import { hasEdition } from './write-edition.ts'
+import { UsageError } from '#terminal/usage-error.ts'
+import { hasEdition } from './folder-kind.ts'
 
 export interface Choices {
+  /** The labs that students work on. */
   readonly labs: readonly Lab[]
   readonly withCheckpoints: boolean
   readonly withRecipes: boolean
 }
 
-const DIFF = /^labs\/[^/]+\/lessons\/.*\.diff$/
+/** Of the record's format. */
+const VERSION = 1
 
-/** Undefined if the folder has no edition yet. */
-export function readChoices(folder: string, catalog: readonly Lab[]): Choices | undefined {
-  if (!hasEdition(folder)) return undefined
-  const paths = handedOutPaths(folder)
-  const chapters = paths.filter((path) => DIFF.test(path)).map((path) => posix.dirname(path))
-  return {
-    labs: catalog.filter(({ name }) => paths.includes(`labs/${name}/lab.yaml`)),
-    // Without checkpoints, a chapter has only the diff of its start file.
-    withCheckpoints: new Set(chapters).size < chapters.length,
-    withRecipes: !existsSync(join(folder, WITHOUT_RECIPES)),
+/** The content of `EDITION_CHOICES`. */
+export function recordOf({ labs, withCheckpoints, withRecipes }: Choices): string {
+  const record = {
+    version: VERSION,
+    labs: labs.map(({ number }) => number),
+    checkpoints: withCheckpoints,
+    recipes: withRecipes,
   }
+  return `${JSON.stringify(record, null, 2)}\n`
+}
+
+/** Returns undefined if the folder has no edition yet, and `'lost'` if its record is missing or damaged. */
+export function readChoices(folder: string, catalog: readonly Lab[]): Choices | 'lost' | undefined {
+  if (!hasEdition(folder)) return undefined
+  if (existsSync(join(folder, EDITION_CHOICES))) return readRecord(join(folder, EDITION_CHOICES), catalog)
+  const paths = handedOutPaths(folder)
+  return paths.includes(EDITION_CHOICES) ? 'lost' : choicesOfEarlierEdition(folder, paths, catalog)
 }
 
 /** A sentence for each thing that students gain or lose with the new version. */
@@ -46,13 +57,42 @@ export function describeChanges(before: Choices, now: Choices): string[] {
   ]
 }
 
-/** The teacher may have added or deleted files, so the folder itself counts only if the record is damaged. */
-function handedOutPaths(folder: string): string[] {
-  try {
-    const paths = Object.keys(JSON.parse(readFileSync(join(folder, HANDED_OUT), 'utf8')))
-    if (paths.some((path) => path.endsWith('/lab.yaml'))) return paths
-  } catch {
-    // Writing the edition sets the damaged record aside.
+function readRecord(file: string, catalog: readonly Lab[]): Choices | 'lost' {
+  const { version, labs, checkpoints, recipes } = readObject(file)
+  if (typeof version === 'number' && version > VERSION) {
+    throw new UsageError(
+      `Nothing was written. A newer version of the kit has written ${file}, so update your kit first.`,
+    )
   }
+  if (!Array.isArray(labs) || typeof checkpoints !== 'boolean' || typeof recipes !== 'boolean') return 'lost'
+  const known = catalog.filter(({ number }) => labs.includes(number))
+  return known.length > 0 ? { labs: known, withCheckpoints: checkpoints, withRecipes: recipes } : 'lost'
+}
+
+/** Up to version 2.0, editions had no record, so only their files show the choices. */
+function choicesOfEarlierEdition(folder: string, paths: readonly string[], catalog: readonly Lab[]): Choices {
+  const diffs = paths.filter((path) => /^labs\/[^/]+\/lessons\/.*\.diff$/.test(path))
+  const chapters = new Set(diffs.map((path) => posix.dirname(path)))
+  return {
+    labs: catalog.filter(({ name }) => paths.includes(`labs/${name}/lab.yaml`)),
+    // Without checkpoints, a chapter has only the diff of its start file.
+    withCheckpoints: diffs.length > chapters.size,
+    withRecipes: !existsSync(join(folder, 'labs/.without-recipes')),
+  }
+}
+
+/** The teacher may have added or deleted files, so the folder itself counts only if the hashes are damaged. */
+function handedOutPaths(folder: string): string[] {
+  const paths = Object.keys(readObject(join(folder, HANDED_OUT)))
+  if (paths.some((path) => path.endsWith('/lab.yaml'))) return paths
   return listFiles(join(folder, 'labs')).map((path) => `labs/${path}`)
+}
+
+/** A file that is missing or damaged has no fields. */
+function readObject(file: string): Record<string, unknown> {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')) ?? {}
+  } catch {
+    return {}
+  }
 }

@@ -1,6 +1,6 @@
 /** The guides of an edition keep their explanations and figures, and have no code of the solution. */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
 import { markdownFilesOf } from '#course/guides/guide-files.ts'
@@ -11,6 +11,8 @@ import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { recordingFile } from '#course/switches/blocks.ts'
 
 const LINKS_TO_SOLUTION = /^Our solution: (?:.+\n)+\n?/gm
+/** A Markdown link to a file: its text, and its path without the anchor. */
+const LINK = /\[([^[\]]*)\]\(((?!\w+:)[^)#\s]+)[^)]*\)/g
 
 /** The Markdown files of the book, with their figures and pictures. @param labs the names of their folders */
 export function bookFiles(root: string, labs: readonly string[]): string[] {
@@ -35,6 +37,13 @@ export function withoutSolutions(guide: string): string {
     .replaceAll('\r\n', '\n')
     .replace(SOLUTION_BLOCK, '*This edition leaves out these lines, because you write them yourself.*')
     .replace(LINKS_TO_SOLUTION, '')
+}
+
+/** A link to a file that the edition does not have, such as the guide of another lab, becomes plain text. */
+export function withoutBrokenLinks(path: string, page: string, exists: (path: string) => boolean): string {
+  return page.replace(LINK, (link, text: string, target: string) =>
+    exists(posix.join(posix.dirname(path), target)) ? link : text,
+  )
 }
 
 /** An entry of the index has lost its link if the edition lacks the lab with its answer. A topic can lose all. */

@@ -12,7 +12,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { withoutSolutions } from './guide-files.ts'
 import { adviceAboutSteps } from './moved-steps.ts'
-import { writeEdition } from './write-edition.ts'
+import { writeTeachersFolder } from './write-teachers-folder.ts'
 
 const LAB = 'labs/03-scheduler'
 const README = `${LAB}/README.md`
@@ -37,14 +37,14 @@ const NEW = new Map([
 
 let folder: string
 let classroom: string
-const takeNewVersion = () => writeEdition(classroom, NEW, new Map(), 'beside')
+const takeNewVersion = () => writeTeachersFolder(classroom, NEW, new Map())
 const has = (path: string) => existsSync(join(classroom, path))
 const advice = () => adviceAboutSteps(classroom, readCatalog(classroom)[0]!)
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'moved-steps-'))
   classroom = join(folder, 'classroom')
-  writeEdition(classroom, OLD, new Map(), 'beside')
+  writeTeachersFolder(classroom, OLD, new Map())
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 

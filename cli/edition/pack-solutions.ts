@@ -3,7 +3,7 @@
  * that exports the same from there. So every import of the kit finds what it finds beside the solutions.
  *
  * esbuild removes types and comments; brotli hides the rest from people, editors and `grep`. That is no secret. The bundle has
- * shortened names, but `PACKED_PARTS` has the solution with all its names. The files of incidents are packed, too.
+ * shortened names, but `PACKED_PARTS` has the solution with all its names.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -14,7 +14,7 @@ import { listFiles } from '#kit/system/file-tree.ts'
 import { bundle } from '#loading/bundle.mjs'
 
 const BUNDLE = 'bundle.mjs'
-const MINIFIED = { format: 'cjs', minify: true } as const
+export const MINIFIED = { format: 'cjs', minify: true } as const
 
 /** What `bundle.mjs` does: each part runs once, when its module is loaded, with what that module has imported. */
 const bundleOf = (
@@ -66,30 +66,12 @@ export async function packParts(root: string, lab: string): Promise<Buffer> {
   return brotliCompressSync(JSON.stringify(Object.fromEntries(tagged)))
 }
 
-/**
- * Each file carries its own code, in a form that a page can unpack, too.
- *
- * @param paths from the root
- */
-export async function packIncidents(root: string, paths: readonly string[]): Promise<Map<string, string>> {
-  const files = new Map<string, string>()
-  for (const [path, code] of await translate(root, paths, MINIFIED)) {
-    // esbuild writes only ASCII, which `btoa` needs.
-    files.set(path, moduleOf(incidentHead(btoa(code)), path, code, readFileSync(join(root, path), 'utf8')))
-  }
-  return files
-}
-
-const incidentHead = (packed: string) => `// @ts-nocheck
-/** A packed file of an incident. There is nothing to read here: play it with "npm run incident". */
-function part(_path, imports) {
-  const packed = { exports: {} }
-  new Function('require', 'module', atob('${packed}'))((name) => imports[name], packed)
-  return packed.exports
-}`
-
 /** Each file alone, so that a learner's file can take its place. Returns the code by path. */
-async function translate(folder: string, paths: readonly string[], options: Partial<Parameters<typeof bundle>[0]>) {
+export async function translate(
+  folder: string,
+  paths: readonly string[],
+  options: Partial<Parameters<typeof bundle>[0]>,
+) {
   const entryPoints = paths.map((path) => join(folder, path))
   const { files } = await bundle({
     runsIn: 'node',
@@ -103,8 +85,12 @@ async function translate(folder: string, paths: readonly string[], options: Part
   return new Map(paths.map((path) => [path, codeOf(path)]))
 }
 
-/** @param head declares the function `part` */
-function moduleOf(head: string, path: string, code: string, source: string): string {
+/**
+ * A module with the same imports and exports as the source, which runs its packed code.
+ *
+ * @param head declares the function `part`
+ */
+export function moduleOf(head: string, path: string, code: string, source: string): string {
   const imported = [...new Set([...code.matchAll(/\brequire\("([^"]+)"\)/g)].map(([, specifier]) => specifier!))]
   const exported = exportsOf(source).flatMap(({ name, isType }) => (isType ? [] : [name]))
   const { statements } = parseFile(path, source)

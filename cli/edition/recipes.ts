@@ -6,9 +6,6 @@ import { readCatalog } from '#course/catalog.ts'
 import { labNames } from '#course/stubs/stub-tree.ts'
 import { fromEditable, toEditable } from '#kit/editable-text.ts'
 
-/** An edition that has this file stays without recipes when it is written again. */
-export const WITHOUT_RECIPES = 'labs/.without-recipes'
-
 /** The field, and the lines below it that are indented further or empty. */
 const RECIPE = /^( +)recipe:.*\r?\n(?:(?:\1 .*)?\r?\n)*/gm
 

@@ -4,8 +4,10 @@ import { join } from 'node:path'
 import { readExports } from '#course/migrate/homes.ts'
 import { repositoryRoot as edition } from '#kit/repository-root.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
-import { describeWritten, hasEdition, writeEdition } from '../edition/write-edition.ts'
 import { describeRunningClusters } from '../update/running-clusters.ts'
+import { hasEdition } from './folder-kind.ts'
+import { writeStudentsFolder } from './write-students-folder.ts'
+import { describeWritten } from './written.ts'
 
 const [folder = ''] = process.argv.slice(2)
 const running = describeRunningClusters(folder)
@@ -15,7 +17,7 @@ if (running) {
 } else if (hasEdition(folder)) {
   const paths = listFiles(edition, true).filter((path) => !/^(node_modules|\.lab)\//.test(path))
   const files = new Map(paths.map((path) => [path, readFileSync(join(edition, path))]))
-  const written = writeEdition(folder, files, readExports(edition))
+  const written = writeStudentsFolder(folder, files, readExports(edition))
   console.log(
     [...describeWritten(written), 'You have the version of that download. Continue with: npm run lab'].join('\n'),
   )

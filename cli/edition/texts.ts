@@ -55,12 +55,6 @@ export function adviceAboutReadme(folder: string): string | undefined {
   return `Your README.md does not tell students to hand in their pass notes. Add these lines to it:\n\n- ${item}`
 }
 
-/** The kit's steps for GitHub Pages need a workflow and a command that an edition lacks. */
-export function publishingPageFor(root: string): string {
-  const page = readFileSync(join(root, 'docs/publishing.md'), 'utf8')
-  return `${template('publishing.md')}\n${page.slice(page.indexOf('## On a web server'))}`
-}
-
 /**
  * Packed solutions have no types. Editors and `npm run typecheck` read those of the stubs, or in `labs` what the learner makes of them.
  *
@@ -77,7 +71,7 @@ export function typesFor(root: string, folder: string, offered: readonly Lab[]):
   return json({
     extends: '../tsconfig.json',
     compilerOptions: { paths: Object.fromEntries(paths) },
-    include: ['.'],
+    include: folder === 'kit' ? ['.', '../extras'] : ['.'],
     exclude: browserCode(root).map((path) => posix.relative(folder, path)),
   })
 }

@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateStubTree, labNames, STUBS } from '#course/stubs/stub-tree.ts'
-import { listFiles } from '#kit/system/file-tree.ts'
-import { FOR_MAINTAINERS } from '../launch/command-list.mjs'
-import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
+import { listKitFiles } from '#kit/kit-folders.ts'
+import { COMMANDS, FOR_MAINTAINERS } from '../launch/command-list.mjs'
+import type { EditionFiles } from './add-on-edition.ts'
+import { codeFiles } from './code-files.ts'
+import { EDITOR_FILES } from './edition-files.ts'
 import { bookFiles } from './guide-files.ts'
 import { ATTRIBUTES, IGNORED, IGNORED_FOR_GRADING, INSTALL_TOOLS } from './texts.ts'
 
-const FOLDERS = ['checker', 'cli', 'docs', 'kit', 'solutions']
 const ROOT_FILES = [
   ...EDITOR_FILES,
   'CHANGELOG.md',
@@ -22,7 +23,7 @@ const ROOT_FILES = [
   'labs/tsconfig.json',
 ]
 /** These need `tests/` or `authoring/`. A packed kit lacks them anyway, but a linked clone has them. */
-const COMMANDS_LEFT_OUT = FOR_MAINTAINERS.filter((command) => command !== 'test')
+const COMMANDS_LEFT_OUT = COMMANDS.filter(({ name }) => FOR_MAINTAINERS.includes(name) && name !== 'test')
 const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml']
 
 export function workshopFiles(root: string): EditionFiles {
@@ -31,15 +32,12 @@ export function workshopFiles(root: string): EditionFiles {
     ['.gitattributes', ATTRIBUTES],
   ])
   const copy = (path: string) => files.set(path, readFileSync(join(root, path)))
-  const copyFolder = (folder: string, withTests = false) => {
-    for (const path of listFiles(join(root, folder), withTests)) copy(`${folder}/${path}`)
-  }
   for (const path of [...ROOT_FILES, ...bookFiles(root, labNames(root))]) copy(path)
-  for (const folder of FOLDERS) copyFolder(folder)
-  for (const command of COMMANDS_LEFT_OUT) files.delete(`cli/${command}.ts`)
+  for (const path of [...listKitFiles(root, 'docs'), ...codeFiles(root)]) copy(path)
+  for (const { file } of COMMANDS_LEFT_OUT) files.delete(file)
   for (const name of labNames(root)) {
     for (const part of PARTS_OF_LABS) copy(`labs/${name}/${part}`)
-    for (const part of ['given', 'lessons', 'tests']) copyFolder(`labs/${name}/${part}`, true)
+    for (const part of ['given', 'tests']) listKitFiles(root, `labs/${name}/${part}`, true).forEach(copy)
     for (const [path, text] of generateStubTree(root, name).files) {
       files.set(`labs/${name}/${STUBS}/${path}`, text)
       files.set(`labs/${name}/src/${path}`, text)
@@ -67,7 +65,7 @@ function packageOf(root: string, files: EditionFiles): string {
   } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Package
   const isHere = (script: string) => {
     const command = /start\.mjs (\w+)$/.exec(script)?.[1]
-    return ['ts', 'mjs'].some((extension) => files.has(`cli/${command}.${extension}`))
+    return COMMANDS.some(({ name, file }) => name === command && files.has(file))
   }
   const only = (entries: Record<string, string>, isKept: (name: string, value: string) => boolean) =>
     Object.fromEntries(Object.entries(entries).filter(([name, value]) => isKept(name, value)))

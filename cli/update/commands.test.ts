@@ -42,7 +42,8 @@ beforeAll(() => {
   writeFileSync(join(kit, QUEUE), 'export const queue = []\n')
   commit('Old')
   git(folder, 'clone', '--quiet', '--origin', 'origin', kit, clone)
-  for (const path of ['package.json', 'kit/core', 'kit/course', 'kit/loading', 'kit/terminal', 'kit/workshop', 'cli']) {
+  const folders = ['kit/core', 'kit/course', 'kit/loading', 'kit/terminal', 'kit/workshop', 'cli']
+  for (const path of ['package.json', 'extras/list.mjs', ...folders]) {
     cpSync(join(root, path), join(kit, path), { recursive: true })
   }
   writeFileSync(join(kit, QUEUE), 'export const queue = []\nexport const size = 0\n')

@@ -36,12 +36,19 @@ export interface MergedVersions {
   readonly rewritten: readonly string[]
   /** A sentence for each step that asks for something new, if the learner has work in it. */
   readonly changedSteps: readonly string[]
-  /** What a learner should look at, one line each. */
+  readonly unmerged: readonly UnmergedFile[]
+  /** What else a learner should look at, one line each. */
   readonly notes: readonly string[]
 }
 
-/** In the note about a file that could not be merged. */
-export const KEPT_AS = 'yours is kept as'
+/** A file whose changes could not be merged. */
+export interface UnmergedFile {
+  readonly path: string
+  /** Continues a sentence that begins with the path. */
+  readonly why: string
+  /** The path of the learner's version in the merged tree. */
+  readonly keptAs: string
+}
 
 const SOURCE = /^labs\/([^/]+)\/src\/(.+\.ts)$/
 /** Tools write these files. The next command adds the learner's own packages to the new lock again. */
@@ -55,6 +62,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
   const migrated: string[] = []
   const rewritten: string[] = []
   const changedSteps: string[] = []
+  const unmerged: UnmergedFile[] = []
   const notes: string[] = []
   const added = [...mine.keys()].filter((path) => !base.has(path) && !target.has(path))
   const importable = withAddedFiles(withFormerFiles(exports, [...base.keys()]), added)
@@ -98,7 +106,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     for (let n = 2; tree.has(name) && !isSame(tree.get(name), own); n++) name = `${path}.mine-${n}`
     tree.set(name, own)
     if (!target.has(path)) tree.delete(path)
-    notes.push(`${path} ${why}: ${KEPT_AS} ${name}`)
+    unmerged.push({ path, why, keptAs: name })
   }
 
   const migrate = (lab: string) => {
@@ -147,11 +155,15 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
   for (const [index, path] of [...texts.keys()].entries()) {
     tree.set(path, { mode: tree.get(path)?.mode ?? REGULAR, id: ids[index]! })
   }
-  return { tree, migrated, rewritten, changedSteps, notes }
+  return { tree, migrated, rewritten, changedSteps, unmerged, notes }
 }
 
 function isSame(one: Entry | undefined, other: Entry | undefined): boolean {
   return one?.id === other?.id && one?.mode === other?.mode
+}
+
+export function describeUnmerged({ path, why, keptAs }: UnmergedFile): string {
+  return `${path} ${why}: yours is kept as ${keptAs}`
 }
 
 /** For the report of an update. */

@@ -12,8 +12,9 @@ import { readExports } from '#course/migrate/homes.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { findBase } from './find-base.ts'
+import { followMoves } from './follow-moves.ts'
 import { keepCopy } from './keep-copy.ts'
-import { changedStepLines, KEPT_AS, type MergedVersions, mergeVersions } from './merge-versions.ts'
+import { changedStepLines, describeUnmerged, type MergedVersions, mergeVersions } from './merge-versions.ts'
 import { carryOut, finishPlan, type Plan } from './plan.ts'
 import { Repository } from './repository.ts'
 import { describeRunningClusters } from './running-clusters.ts'
@@ -46,8 +47,10 @@ export function update(root: string, target: string, say: (line: string) => void
   const baseTree = repository.treeOf(base)
   const targetTree = repository.treeOf(target)
   const exports = readExports(version)
-  const merge = (mine: string) =>
-    mergeVersions({ base: baseTree, mine: repository.treeOf(mine), target: targetTree, exports }, repository)
+  const merge = (mine: string) => {
+    const versions = { base: baseTree, mine: repository.treeOf(mine), target: targetTree, exports }
+    return mergeVersions(followMoves(versions, repository), repository)
+  }
 
   const merged = merge(working)
   const copy = keepCopy(repository, { base, head, working })
@@ -90,7 +93,7 @@ function commitMerge(repository: Repository, { tree }: MergedVersions, head: str
 }
 
 function report(
-  { migrated, rewritten, changedSteps, notes }: MergedVersions,
+  { migrated, rewritten, changedSteps, unmerged, notes }: MergedVersions,
   copy: string | undefined,
   say: (line: string) => void,
 ): void {
@@ -99,8 +102,9 @@ function report(
     say(`Carried your work into the new version: ${counted(migrated.length, 'file')} in labs/*/src.`)
   for (const line of changedStepLines({ changedSteps })) say(line)
   if (rewritten.length > 0) say(['The update has changed these lines of yours:', ...rewritten].join('\n  '))
-  if (notes.length > 0) say(['Please check these files:', ...notes.map((note) => `  ${note}`)].join('\n'))
-  if (notes.some((note) => note.includes(KEPT_AS))) {
+  const toCheck = [...unmerged.map(describeUnmerged), ...notes]
+  if (toCheck.length > 0) say(['Please check these files:', ...toCheck].join('\n  '))
+  if (unmerged.length > 0) {
     say('None of your changes in a .mine file applies any more, until you copy it back.')
     say('If you have changed the course for your class, see "Changing the course" in docs/teaching.md.')
   }

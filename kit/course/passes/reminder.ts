@@ -6,9 +6,8 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { VERSION_FILE } from '#incidents/kit-version.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
-import { labNames } from '../stubs/stub-tree.ts'
+import { EDITION_CHOICES, labNames } from '../stubs/stub-tree.ts'
 import { readCode, readNotes } from './note-file.ts'
 import { isCurrent, NOTE_FILE } from './pass-note.ts'
 
@@ -32,9 +31,8 @@ export function handInReminder(root: string): string | undefined {
   return isIncomplete ? `${reminder}\n  Git does not track all of these files yet. Run: git add labs` : undefined
 }
 
-/** Only an edition stores its version. A clone and a workshop compute it. */
 function isEdition(root: string): boolean {
-  return existsSync(join(root, VERSION_FILE))
+  return existsSync(join(root, EDITION_CHOICES))
 }
 
 /** Outside an edition, most learners have no teacher. So this returns true only once. */

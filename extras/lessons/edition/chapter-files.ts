@@ -1,18 +1,15 @@
 /**
- * The lessons of an edition. Checkpoints are solutions, so an edition has only the start file of each chapter, unless
+ * A chapter in an edition. Checkpoints are solutions, so an edition has only the start file of each chapter, unless
  * the teacher asks for them. A hunt shows a checkpoint, so it comes only with them.
  */
 import { readFileSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { join } from 'node:path'
 import { listFiles } from '#kit/system/file-tree.ts'
-import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '#lessons/engine/checkpoints.ts'
-import type { Chapter } from '#lessons/engine/lesson.ts'
-import { folderOf } from '#lessons/engine/lesson.ts'
-import { GIVEN_FILE, readChapterCode } from '#lessons/engine/read-chapter-code.ts'
-import { lessonFiles } from '#lessons/engine/read-chapters.ts'
-
-/** A Markdown link to a file: its text, and its path without the anchor. */
-const LINK = /\[([^[\]]*)\]\(((?!\w+:)[^)#\s]+)[^)]*\)/g
+import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '../engine/checkpoints.ts'
+import type { Chapter } from '../engine/lesson.ts'
+import { folderOf } from '../engine/lesson.ts'
+import { GIVEN_FILE, readChapterCode } from '../engine/read-chapter-code.ts'
+import { lessonFiles } from '../engine/read-chapters.ts'
 
 /** Returns the texts by path from the root. */
 export function chapterFiles(root: string, chapter: Chapter, withCheckpoints: boolean): Map<string, string> {
@@ -29,11 +26,4 @@ export function chapterFiles(root: string, chapter: Chapter, withCheckpoints: bo
   // The last checkpoint is the solution, which is packed in an edition.
   const checkpoints = readCheckpoints(root, chapter)
   return files.set(lastDiffFile(root, chapter), diffText(chapter, checkpoints.at(-2)!, checkpoints.at(-1)!))
-}
-
-/** A link to a file that the edition does not have, such as the guide of another lab, becomes plain text. */
-export function withoutBrokenLinks(path: string, page: string, exists: (path: string) => boolean): string {
-  return page.replace(LINK, (link, text: string, target: string) =>
-    exists(posix.join(posix.dirname(path), target)) ? link : text,
-  )
 }
