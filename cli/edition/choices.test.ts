@@ -39,6 +39,11 @@ it('reads the choices from the record, whatever files the teacher has added', ()
   expect(readChoices(folder, catalog)).toEqual(CHOICES)
 })
 
+it('reads a record of the first format', () => {
+  writeLab3({ [EDITION_CHOICES]: readFileSync(join(import.meta.dirname, 'choices-8bf6f2d6.fixture.json'), 'utf8') })
+  expect(readChoices(folder, catalog)).toEqual({ labs: labs(1, 3), withCheckpoints: true, withRecipes: false })
+})
+
 it.each([true, false])('reads the choices of an edition of version 2.0 from its files: %s', (isChosen) => {
   const chapter = 'labs/03-scheduler/lessons/scheduler'
   const ofChoices: Record<string, string> = isChosen
