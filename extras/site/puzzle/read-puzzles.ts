@@ -25,7 +25,7 @@ interface MutantEntry extends Edit {
 }
 
 export const PUZZLES_FOLDER = 'extras/site/authoring/puzzles'
-const IMPORT = "import { required, yourLines } from './your-lines.ts'"
+const IMPORT = "import { required, yourLines } from '#site/puzzle/your-lines.ts'"
 
 export function hasPuzzles(root: string): boolean {
   return existsSync(join(root, PUZZLES_FOLDER))
