@@ -8,6 +8,9 @@ const LOOK_EVERY_MS = 100
 /** Some editors truncate a file before they write it. So an empty file counts as saved only if it stays empty. */
 const EMPTY_FOR_MS = 2_000
 
+/** The size and the times of each file, by its path. */
+type Stamps = ReadonlyMap<string, string>
+
 export interface SaveWatch {
   /** Looks at once, instead of after the next pause. */
   look(): void
@@ -19,12 +22,13 @@ export interface SaveWatch {
 /**
  * Returns a function that gives the files that were written, added or removed since its last call.
  *
- * @param listFiles returns the absolute paths of the files that count at the moment
+ * @param listFiles returns the absolute paths of the files that count at the moment. A file is removed when it
+ * leaves this list
  */
 export function trackChanges(listFiles: () => readonly string[]): () => string[] {
-  let before = stampsOf(listFiles) ?? new Map()
+  let before = stampsOf(listFiles, new Map())
   return () => {
-    const now = stampsOf(listFiles) ?? before
+    const now = stampsOf(listFiles, before)
     const changed = differences(before, now)
     before = now
     return changed
@@ -64,14 +68,21 @@ export function differences(a: ReadonlyMap<string, string>, b: ReadonlyMap<strin
   return [...new Set([...a.keys(), ...b.keys()])].filter((path) => a.get(path) !== b.get(path))
 }
 
-/** The result is undefined while a file or folder is being replaced. */
-function stampsOf(listFiles: () => readonly string[]): Map<string, string> | undefined {
-  const stampOf = ({ size, mtimeMs, ctimeMs }: Stats) => `${size} ${mtimeMs} ${ctimeMs}`
+/** A file or folder may be missing for a moment, while an editor replaces it. Then its earlier stamps stay. */
+function stampsOf(listFiles: () => readonly string[], earlier: Stamps): Stamps {
+  let paths: readonly string[]
   try {
-    return new Map(listFiles().map((path) => [path, stampOf(statSync(path))]))
+    paths = listFiles()
   } catch {
-    return undefined
+    return earlier
   }
+  const stamps = new Map<string, string>()
+  for (const path of paths) {
+    const stats = statsOf(path)
+    const stamp = stats ? `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` : earlier.get(path)
+    if (stamp) stamps.set(path, stamp)
+  }
+  return stamps
 }
 
 function statsOf(path: string): Stats | undefined {
