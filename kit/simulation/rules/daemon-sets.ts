@@ -5,7 +5,7 @@ import type { Write } from '../journal.ts'
 import { tolerates } from './fit.ts'
 import { isActive, isFinished, isReady, isRefusedPods, namesOf, podsOf, REFUSED_PODS } from './pod-state.ts'
 import { beginsDeletion, type EndRule, EXCUSED, isLeaving, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
-import { hasTemplate } from './templates.ts'
+import { isMadeFrom } from './templates.ts'
 import { expectationsOf, IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 const LOST_ANSWER = 'After a request that was repeated, or whose answer was lost, the controller can miss a pod.'
@@ -98,10 +98,10 @@ export const daemonSetsAreComplete: EndRule = {
     for (const set of cluster.list<DaemonSet>(resources.daemonSets)) {
       if (isLeaving(set, cluster) || isRefusedPods(set, cluster)) continue
       const pods = history.controlledBy<Pod>(set, 'Pod')
-      const isStuck = isRolloutStuck(set, pods)
+      const updated = pods.filter((pod) => isMadeFrom(pod, set.spec?.template, history))
       for (const node of cluster.list<Node>(resources.nodes)) {
         const podsOnNode = pods.filter((pod) => nodeOfPod(pod) === node.metadata.name)
-        const mistake = mistakeOnNode(set, node, podsOnNode, isStuck)
+        const mistake = mistakeOnNode(set, node, podsOnNode, updated)
         if (mistake) yield problem(set, mistake)
       }
     }
@@ -109,13 +109,22 @@ export const daemonSetsAreComplete: EndRule = {
 }
 
 /** Whether old pods may stay: with OnDelete, nobody replaces them, and a new pod that is not ready stops a rollout. */
-function isRolloutStuck(set: DaemonSet, pods: readonly Pod[]): boolean {
+function isRolloutStuck(set: DaemonSet, updated: readonly Pod[]): boolean {
   if (set.spec?.updateStrategy?.type === 'OnDelete') return true
-  return pods.some((pod) => hasTemplate(pod, set.spec?.template) && !isReady(pod))
+  return !updated.every(isReady)
 }
 
-/** @param pods the DaemonSet's pods on this node */
-function mistakeOnNode(set: DaemonSet, node: Stored<Node>, pods: Stored<Pod>[], isStuck: boolean): string | undefined {
+/**
+ * @param pods the DaemonSet's pods on this node
+ * @param updated its pods on all nodes that have its present template
+ */
+function mistakeOnNode(
+  set: DaemonSet,
+  node: Stored<Node>,
+  pods: Stored<Pod>[],
+  updated: readonly Pod[],
+): string | undefined {
+  const isStuck = isRolloutStuck(set, updated)
   const needsPod = mayStart(set, node)
   const minPods = needsPod ? 1 : 0
   // A rollout with maxSurge that is stuck leaves an old pod beside the new one.
@@ -124,7 +133,7 @@ function mistakeOnNode(set: DaemonSet, node: Stored<Node>, pods: Stored<Pod>[], 
   if (pods.length < minPods || pods.length > maxPods || !pods.every(isActive)) {
     return `has the wrong pods on ${node.metadata.name}: ${namesOf(pods)}`
   }
-  const isUpdated = pods.every((pod) => hasTemplate(pod, set.spec?.template))
+  const isUpdated = pods.every((pod) => updated.includes(pod))
   if (needsPod && !isStuck && !isUpdated) return `has not updated ${namesOf(pods)}`
   return undefined
 }

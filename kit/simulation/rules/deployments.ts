@@ -4,7 +4,7 @@ import { resources } from '#kit/api/resources.ts'
 import { isActive, isFinished, isReady, isRefusedPods, namesOf, podsOf } from './pod-state.ts'
 import { replicasOf } from './replica-sets.ts'
 import { type EndRule, EXCUSED, isLeaving, nameOf, objectOf, problem, type WriteOf, type WriteRule } from './rule.ts'
-import { hasTemplate } from './templates.ts'
+import { isMadeFrom, isSameTemplate } from './templates.ts'
 import { IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 /** On a ReplicaSet: the replicas that its Deployment had when it last scaled the ReplicaSet. */
@@ -65,7 +65,7 @@ export const maxUnavailable: WriteRule<ReplicaSet> = {
       if (!rollout) return IMPOSSIBLE
       const { deployment, own, others, unavailable, isScaling } = rollout
       if (isRecreate(deployment) || availableOf(own) <= replicasOf(write.after)) return undefined
-      const isNew = ({ spec }: ReplicaSet) => hasTemplate(spec?.template ?? {}, deployment.spec?.template)
+      const isNew = ({ spec }: ReplicaSet) => isSameTemplate(spec?.template, deployment.spec?.template)
       const staying = (set: ReplicaSet) => (isNew(set) ? availableOf(set) : Math.min(replicasOf(set), availableOf(set)))
       const left = replicasOf(write.after) + sum(others.map(staying))
       const replicas = replicasOf(deployment)
@@ -152,7 +152,7 @@ export const rolloutsEnd: EndRule = {
       const { spec, status, metadata } = deployment
       const sets = history.controlledBy<ReplicaSet>(deployment, 'ReplicaSet')
       const pods = sets.flatMap((set) => history.controlledBy<Pod>(set, 'Pod')).filter(isActive)
-      const updated = pods.filter((pod) => hasTemplate(pod, spec?.template))
+      const updated = pods.filter((pod) => isMadeFrom(pod, spec?.template, history))
       const ready = pods.filter(isReady).length
       if (status?.observedGeneration !== metadata.generation || (status?.readyReplicas ?? 0) !== ready) {
         const facts = `${ready} pods are ready, and its generation is ${metadata.generation}`

@@ -7,6 +7,7 @@ export class History {
   /** All writes but heartbeats and Events, the oldest first. */
   readonly #changes: Write[] = []
   readonly #lastByUid = new Map<string, Write>()
+  readonly #firstByUid = new Map<string, Stored<ApiObject>>()
   /** The objects that exist, by kind and then by uid. */
   readonly #byKind = new Map<unknown, Map<string, Stored<ApiObject>>>()
   /** The uid of a controller → the uids of all objects that it has ever controlled. */
@@ -15,6 +16,7 @@ export class History {
   add(write: Write): void {
     const object = objectOf(write)
     const { uid } = object.metadata
+    if (!this.#firstByUid.has(uid)) this.#firstByUid.set(uid, object)
     this.#lastByUid.set(uid, write)
     const ofKind = this.#byKind.get(object.kind) ?? new Map<string, Stored<ApiObject>>()
     this.#byKind.set(object.kind, ofKind)
@@ -37,6 +39,10 @@ export class History {
 
   lastWrite(uid: string): Write | undefined {
     return this.#lastByUid.get(uid)
+  }
+
+  firstVersionOf<T>(uid: string | undefined): Stored<T> | undefined {
+    return this.#firstByUid.get(uid ?? '') as Stored<T> | undefined
   }
 
   /** All objects that exist, of all kinds. */

@@ -14,7 +14,7 @@ import {
   problem,
   type WriteRule,
 } from './rule.ts'
-import { hasTemplate } from './templates.ts'
+import { isMadeFrom } from './templates.ts'
 import { IMPOSSIBLE, judgeByViews } from './views.ts'
 
 const ordinalOf = ({ metadata }: Stored<Pod>) => Number(metadata.name.split('-').at(-1))
@@ -108,7 +108,7 @@ export const updateStrategy: WriteRule<Pod> = {
       const unfinished = view
         .controlledBy<Pod>(set, 'Pod')
         .filter((other) => ordinalOf(other) > ordinalOf(pod) && ordinals.includes(ordinalOf(other)))
-        .find((other) => !isHealthy(other) || !hasTemplate(other, set.spec?.template))
+        .find((other) => !isHealthy(other) || !isMadeFrom(other, set.spec?.template, evidence.history))
       return unfinished && `${nameOf(pod)} was replaced before ${unfinished.metadata.name} was updated and ready`
     }),
 }
@@ -142,7 +142,7 @@ export const statefulSetsAreComplete: EndRule = {
       if ((set.status?.readyReplicas ?? 0) !== ready) yield problem(set, `does not count its ${ready} ready pods`)
       const isWaiting = pods.some((pod) => isActive(pod) && !isReady(pod))
       if (isWaiting && set.spec?.podManagementPolicy !== 'Parallel') continue
-      const old = pods.slice(strategy?.rollingUpdate?.partition).filter((pod) => !hasTemplate(pod, template))
+      const old = pods.slice(strategy?.rollingUpdate?.partition).filter((pod) => !isMadeFrom(pod, template, history))
       if (pods.filter(isActive).map(ordinalOf).join() !== ordinalsOf(set).join()) {
         yield problem(set, `wants ${set.spec?.replicas} pods, and has ${namesOf(pods)}`)
       } else if (!isWaiting && strategy?.type !== 'OnDelete' && old.length > 0) {

@@ -1,74 +1,72 @@
 /**
- * Whether a pod was made from a template. A pod is no exact copy, because its controller, the API server and the
- * scheduler add to it. So the two are compared without those additions.
+ * Whether a pod was made from a template.
+ *
+ * A pod is no exact copy: its controller, admission, the scheduler and users add to it, and no list of their additions
+ * is complete. So the pod must only contain the template. What a template has lost shows in the copy that the
+ * controller keeps in a ReplicaSet or a ControllerRevision.
  */
-import { type Container, controllerOf, type Pod, type PodSpec, type Toleration } from '#kit/api/objects.ts'
+import {
+  type ControllerRevision,
+  controllerOf,
+  type Pod,
+  type PodTemplateSpec,
+  type ReplicaSet,
+} from '#kit/api/objects.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
+import type { History } from './history.ts'
 
-type Template = Pick<Pod, 'metadata' | 'spec'>
+/** The labels with which controllers tell their templates apart. */
+const TEMPLATE_HASH = 'pod-template-hash'
+const REVISION_HASH = 'controller-revision-hash'
 
-/** These fields of a pod are filled in if its template does not have them. */
-const FILLED_IN: readonly (keyof PodSpec)[] = [
-  'enableServiceLinks',
-  'hostname',
-  'nodeName',
-  'preemptionPolicy',
-  'priority',
-  'serviceAccount',
-  'serviceAccountName',
-  'subdomain',
-]
-const DEFAULT_TOLERATION_SECONDS = 300
-
-/**
- * @param pod a pod, or the template of a ReplicaSet. It may have more labels than the template, because controllers
- *   and users add some.
- */
-export function hasTemplate(pod: Template, template: Template | undefined): boolean {
-  if (!pod.spec || !template?.spec) return false
-  const labels = Object.entries(template.metadata?.labels ?? {})
-  const filledIn = FILLED_IN.filter((field) => template.spec![field] === undefined)
-  const comparable = (spec: PodSpec) => {
-    const fields = Object.entries(withoutAdditions(spec, pod))
-    return Object.fromEntries(fields.filter(([field]) => !filledIn.includes(field as keyof PodSpec)))
-  }
-  return (
-    labels.every(([key, value]) => pod.metadata?.labels?.[key] === value) &&
-    isSameJson(pod.metadata?.annotations ?? {}, template.metadata?.annotations ?? {}) &&
-    isSameJson(comparable(pod.spec), comparable(template.spec))
-  )
+export function isMadeFrom(pod: Pod, template: PodTemplateSpec | undefined, history: History): boolean {
+  const source = sourceOf(pod, history)
+  if (source && !isSameTemplate(source, template)) return false
+  // Somebody may have changed the pod since its creation, and no controller replaces it for that.
+  const created = history.firstVersionOf<Pod>(pod.metadata?.uid) ?? pod
+  return template !== undefined && contains(created, withoutOverruledFields(template, pod))
 }
 
-function withoutAdditions(spec: PodSpec, pod: Template): PodSpec {
-  const { affinity = {}, containers, initContainers = [], tolerations = [], volumes = [] } = spec
-  const { requiredDuringSchedulingIgnoredDuringExecution: _ownNode, ...nodeAffinity } = affinity.nodeAffinity ?? {}
-  const isDaemon = controllerOf(pod)?.kind === 'DaemonSet'
-  const isOwnClaim = (claimName = '') => claimName.endsWith(`-${pod.metadata?.name}`)
+/** @param copy the template in a ReplicaSet or a ControllerRevision */
+export function isSameTemplate(copy: PodTemplateSpec | undefined, template: PodTemplateSpec | undefined): boolean {
+  const comparable = ({ metadata, spec }: PodTemplateSpec = {}) => {
+    const { [TEMPLATE_HASH]: _hash, ...labels } = metadata?.labels ?? {}
+    return { labels, annotations: metadata?.annotations ?? {}, spec }
+  }
+  return isSameJson(comparable(copy), comparable(template))
+}
+
+/** The template that the pod's controller has kept for it. */
+function sourceOf(pod: Pod, history: History): PodTemplateSpec | undefined {
+  const owner = controllerOf(pod)
+  if (!owner) return undefined
+  if (owner.kind === 'ReplicaSet') return history.get<ReplicaSet>(owner.uid)?.spec?.template
+  // The label of a StatefulSet's pod has the revision's whole name, and that of a DaemonSet's pod only its hash.
+  const hash = pod.metadata?.labels?.[REVISION_HASH]
+  const revision = [...history.ofKind('ControllerRevision').values()].find(
+    (each) => controllerOf(each)?.uid === owner.uid && [hash, `${owner.name}-${hash}`].includes(each.metadata.name),
+  ) as ControllerRevision | undefined
+  return (revision?.data as { spec?: { template?: PodTemplateSpec } } | undefined)?.spec?.template
+}
+
+/** A DaemonSet and a StatefulSet replace some fields of their templates in each pod. */
+function withoutOverruledFields({ metadata, spec }: PodTemplateSpec, pod: Pod): object {
+  const overruled: Readonly<Record<string, readonly string[]>> = {
+    DaemonSet: ['affinity', 'tolerations'],
+    StatefulSet: ['hostname', 'subdomain', 'volumes'],
+  }
+  const left = overruled[controllerOf(pod)?.kind ?? ''] ?? []
   return {
-    ...spec,
-    // A DaemonSet replaces the required node affinity by the name of the pod's node.
-    affinity: isDaemon ? { ...affinity, nodeAffinity } : affinity,
-    containers: containers.map(comparableContainer),
-    initContainers: initContainers.map(comparableContainer),
-    tolerations: tolerations.filter((toleration) => !isBuiltIn(toleration, isDaemon)),
-    volumes: volumes.filter((volume) => !isToken(volume) && !isOwnClaim(volume.persistentVolumeClaim?.claimName)),
+    metadata: { labels: metadata?.labels, annotations: metadata?.annotations },
+    spec: Object.fromEntries(Object.entries(spec ?? {}).filter(([field]) => !left.includes(field))),
   }
 }
 
-/** In a pod, a missing request is as large as its limit. */
-function comparableContainer({ resources = {}, volumeMounts = [], ...container }: Container): Container {
-  return {
-    ...container,
-    resources: { ...resources, requests: { ...resources.limits, ...resources.requests } },
-    volumeMounts: volumeMounts.filter((mount) => !isToken(mount)),
-  }
-}
-
-/** A DaemonSet also replaces its template's tolerations for the taints of Kubernetes. */
-function isBuiltIn({ key = '', tolerationSeconds }: Toleration, isDaemon: boolean): boolean {
-  return key.startsWith('node.kubernetes.io/') && (isDaemon || tolerationSeconds === DEFAULT_TOLERATION_SECONDS)
-}
-
-function isToken({ name }: { readonly name: string }): boolean {
-  return name.startsWith('kube-api-access-')
+/** Objects may have more fields, and lists may have more items. An empty value in the part demands nothing. */
+function contains(whole: unknown, part: unknown): boolean {
+  if (part === undefined || part === null || part === '') return true
+  if (Array.isArray(part))
+    return part.every((item) => Array.isArray(whole) && whole.some((each) => contains(each, item)))
+  if (typeof part !== 'object') return whole === part
+  return Object.entries(part).every(([field, value]) => contains((whole as Record<string, unknown>)?.[field], value))
 }
