@@ -4,6 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -60,6 +61,16 @@ beforeEach(() => void writeFiles(small.root, { [TEST_FILE]: TESTS }))
 afterAll(async () => {
   await session.close()
   small.remove()
+})
+
+it('a full heap is a failure of the step, with its likely cause', { timeout: 0 }, async () => {
+  write(`const kept: unknown[] = []\n${finished('return kept.push(new Array(1_000_000).fill(a)) + add(a, b)')}`)
+  const { stdout, stderr, exitCode } = await runCommand(['lab', '3.1'], small.root, {
+    NO_COLOR: '1',
+    NODE_OPTIONS: '--max-old-space-size=256',
+  })
+  expect(stdout).toContain('The tests ran out of memory')
+  expect([exitCode, stderr]).toEqual([1, expect.not.stringContaining('Unhandled')])
 })
 
 describe('printing', { timeout: 0 }, () => {

@@ -52,6 +52,8 @@ export interface LabRunner {
 }
 
 const LOOK_EVERY_MS = 250
+const OUT_OF_MEMORY =
+  'The tests ran out of memory. Look for a list or a map that your code adds to again and again, and never shortens.'
 
 export interface RunnerOptions extends Pick<ProjectOptions, 'plugins' | 'watchesLoops' | 'testTimeoutMs' | 'cleanUp'> {
   readonly root?: string
@@ -93,7 +95,10 @@ export async function createLabRunner(
   const replaced = new Map<string, string>()
   // Where loops are watched, a learner waits. A debugger must attach to each thread as it starts.
   const isAwaited = projectOptions.watchesLoops && !IS_DEBUGGED
-  const pool = isAwaited ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread) : undefined
+  const onOutOfMemory = (file: string) => collector.giveUp(file, { name: 'Error', message: OUT_OF_MEMORY })
+  const pool = isAwaited
+    ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread, onOutOfMemory)
+    : undefined
   const vitest = await createVitest(
     'test',
     {

@@ -31,13 +31,16 @@ export class ThreadPool implements PoolRunnerInitializer {
   readonly name = 'reused-threads'
   /** The files whose text has been replaced in some run, by absolute path. A used thread may remember another text. */
   readonly replacedFiles = new Set<string>()
+  readonly #onOutOfMemory: (file: string) => void
   readonly #keepsSpare: boolean
   #used: Thread[] = []
   #spare: Thread | undefined
   #mayReuse = false
 
   /** @param keepsSpare under `--watch`, the new thread for the next run is ready before the learner saves */
-  constructor(keepsSpare: boolean) {
+  /** @param onOutOfMemory gets the test file whose thread has filled its heap, before Vitest learns of that */
+  constructor(keepsSpare: boolean, onOutOfMemory: (file: string) => void) {
+    this.#onOutOfMemory = onOutOfMemory
     this.#keepsSpare = keepsSpare
   }
 
@@ -72,18 +75,28 @@ export class ThreadPool implements PoolRunnerInitializer {
         if (event === 'message') listener({ __vitest_worker_response__: true, type } satisfies WorkerResponse)
       }
     }
+    let file = ''
+    const listen: PoolWorker['on'] = (event, listener) => {
+      listeners.push([event, listener])
+      worker.on(event, listener)
+    }
+    listen('error', (error: NodeJS.ErrnoException) => {
+      // Vitest would report the exit that follows as a second error, for which nobody listens.
+      for (const [event, listener] of listeners) if (event === 'exit') worker.off(event, listener)
+      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') this.#onOutOfMemory(file)
+    })
     return {
       name: worker.name,
-      on(event, listener) {
-        listeners.push([event, listener])
-        worker.on(event, listener)
-      },
+      on: listen,
       off: (event, listener) => worker.off(event, listener),
       deserialize: (data) => data,
       start: () => thread.started,
       send: (request: WorkerRequest) => {
         if (request.type === 'start' && thread.project) return answer('started')
-        if (request.type === 'run') request.context.invalidates = [...this.replacedFiles]
+        if (request.type === 'run') {
+          request.context.invalidates = [...this.replacedFiles]
+          file = request.context.files[0]!.filepath
+        }
         if (request.type !== 'stop') return worker.send(request)
         // Vitest asks only a thread that has finished its file. It ends a blocked one without asking.
         hasFinished = true
