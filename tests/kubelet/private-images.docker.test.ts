@@ -11,6 +11,7 @@ import Dockerode from 'dockerode'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { tarStream } from '#cluster/images/root-filesystem.ts'
 import { connectDocker, untilDone } from '#kubelet/given/docker/docker-engine.ts'
+import { isContainerdStore } from '#kubelet/given/docker/docker-local-images.ts'
 import { describeWith } from '#testing/tools.ts'
 import { type PrivateRegistry, startPrivateRegistry } from './private-registry.ts'
 
@@ -84,21 +85,37 @@ test "$1 $server" = "get ${registry.address}" && echo '{"Username": "alice", "Se
     await expect(connectDocker().pullImage(registry.image)).rejects.toThrow(REFUSAL)
   })
 
+  it('is pulled again after "docker pull", as the policy Always demands', async () => {
+    const authconfig = { username: 'alice', password: 's3cret', serveraddress: registry.address }
+    await untilDone(docker, await docker.pull(registry.image, { authconfig }))
+    const first = await engine.inspectImage(registry.image)
+    onTestFinished(() => engine.removeImage(first!.id))
+    await registry.pushNewImage()
+    await engine.pullImage(registry.image, alice())
+    expect((await engine.inspectImage(registry.image))?.id).not.toBe(first?.id)
+  })
+
+  /** Only with the containerd image store may the kubelet ask the registry whose image it is. */
+  async function expectNoPull(image: string, credentials: ReturnType<typeof alice>): Promise<void> {
+    const before = await engine.inspectImage(image)
+    registry.callers.clear()
+    await engine.pullImage(image, credentials)
+    expect((await engine.inspectImage(image))?.id).toBe(before!.id)
+    if (!isContainerdStore(await docker.info())) expect([...registry.callers]).toEqual([])
+  }
+
   it('is not pulled under a name that "docker tag" has given it', async () => {
     await engine.pullImage(registry.image, alice())
     const repo = `${registry.address}/mine`
     await docker.getImage(registry.image).tag({ repo })
     onTestFinished(() => engine.removeImage(repo))
-    registry.callers.clear()
-    await engine.pullImage(repo)
-    expect([...registry.callers]).toEqual([])
+    await expectNoPull(repo, [])
   })
 
   it('does not replace a local image of the same name', async () => {
     const [, repo, tag] = /^(.*):(.*)$/.exec(registry.image)!
     const files = tarStream(new Map([['/mine', { kind: 'text', text: registry.address, mode: 0o644 }]]))
     await untilDone(docker, await docker.importImage(files as never, { repo, tag }))
-    await engine.pullImage(registry.image, alice())
-    expect([...registry.callers]).toEqual([])
+    await expectNoPull(registry.image, alice())
   })
 })

@@ -11,12 +11,15 @@ import type { AuthConfig, Image, LogEntry, LogRequest, ProcessStreams, StreamOpt
 import { writeTo } from '#kit/streams/remote-command.ts'
 import { attachTo, createDockerClient, isPodman } from './docker-client.ts'
 import { labelsForEngine, labelsFromEngine } from './docker-labels.ts'
-import { type ImageStore, isContainerdStore, isLocalImage, withDigest } from './docker-local-images.ts'
+import { hidesOrigin, type ImageStore, isContainerdStore, isLocalImage, withDigest } from './docker-local-images.ts'
 import { logEntries, openLog, ROTATED_LOG } from './docker-logs.ts'
 import { type PullOptions, pullWithCredentials } from './docker-pull.ts'
 import { asStdout, demultiplex, lines, withoutStartFailure } from './docker-streams.ts'
 import { createSharedDownloadWatchdog, type ProgressLine, unlessStalled, watchDownload } from './download-watchdog.ts'
 import { createNamedVolumes, removeNamedVolumes } from './podman-volumes.ts'
+
+/** How long a pod with a local image waits for a registry that does not answer. */
+const REGISTRY_TIMEOUT_MS = 10_000
 
 /** The body of `POST /containers/create`. */
 export type ContainerCreateBody = Omit<Docker.ContainerCreateOptions, 'name'>
@@ -248,7 +251,11 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
     async pullImage(image, credentials = []) {
       const store: ImageStore = await call(() => docker.info())
       const present = await unlessMissing(() => docker.getImage(image).inspect())
-      if (present && isLocalImage(image, present, store)) return
+      if (present && isLocalImage(image, present, store)) {
+        if (!hidesOrigin(present, store)) return
+        // In this store, an image's id is its digest.
+        if (!(await isInRegistry(docker, withDigest(image, present.Id), credentials, store))) return
+      }
       const watch = isContainerdStore(store) ? watchDownload : watchSharedDownload
       await pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', async (options) => {
         const pull = (name: string) =>
@@ -259,7 +266,7 @@ export function connectDocker(docker: Docker = createDockerClient()): DockerEngi
         await pull(image)
         const pulled = await call(() => docker.getImage(image).inspect())
         if (!isContainerdStore(store) || !isLocalImage(image, pulled, store)) return
-        // The tag has moved to a new image. In this store, an image's id is its digest.
+        // The tag has moved to a new image.
         await pull(withDigest(image, pulled.Id))
       })
     },
@@ -277,6 +284,22 @@ async function withSharedHostname(docker: Docker, body: ContainerCreateBody): Pr
   if (!joined) return body
   const { Config } = await call(() => docker.getContainer(joined).inspect())
   return { ...body, Hostname: Config.Hostname }
+}
+
+/** False also if the registry refuses or does not answer, so that a local image runs without a network. */
+function isInRegistry(
+  docker: Docker,
+  image: string,
+  credentials: readonly AuthConfig[],
+  store: ImageStore,
+): Promise<boolean> {
+  const asking = pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', async (options) => {
+    await docker.getImage(image).distribution({ ...options, abortSignal: AbortSignal.timeout(REGISTRY_TIMEOUT_MS) })
+  })
+  return asking.then(
+    () => true,
+    () => false,
+  )
 }
 
 /** Undefined if the registry refuses. The pull of the tag then gives the better message. */

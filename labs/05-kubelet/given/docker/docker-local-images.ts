@@ -6,6 +6,7 @@
  * of all nodes see it, also after a restart. Docker's classic image store adds it with each pull. The containerd store
  * shows one in `RepoDigests` for every image, but has one in `RepoTags` only if the image was pulled by its digest.
  * A newer engine also names the repositories that an image was pulled from or pushed to, in `Identity.Pull`.
+ * With an older one, only the registry can tell whether an image of `docker pull` is one of its own.
  */
 import type Docker from 'dockerode'
 import { fullName } from './docker-pull.ts'
@@ -31,6 +32,11 @@ export function isLocalImage(image: string, found: ImageNames, store: ImageStore
   const inRepository = names.filter(isSameRepository)
   // The spec may also name an image by its id, which has no repository.
   return !(inRepository.length > 0 ? inRepository : names).some((name) => name.includes('@'))
+}
+
+/** Whether the engine describes an image of `docker pull` just as one of `docker build`. */
+export function hidesOrigin({ Identity }: ImageNames, store: ImageStore): boolean {
+  return isContainerdStore(store) && !Identity
 }
 
 export function isContainerdStore({ DriverStatus }: ImageStore): boolean {
