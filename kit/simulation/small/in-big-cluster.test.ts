@@ -4,7 +4,7 @@
  * @module-tag slow
  */
 import { expect, it } from 'vitest'
-import type { Deployment, Pod } from '#kit/api/objects.ts'
+import type { CoreEvent, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { applyManifest } from '../apply-manifest.ts'
 import { createCluster } from '../cluster.ts'
@@ -51,3 +51,59 @@ it.for(([[3], [4], [5], [6], [3, 4, 5, 6]] as const).map((labs) => ({ labs })))(
     ).toEqual([])
   },
 )
+
+const deploymentWith = (name: string, fields: string) => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec: { containers: [{ name: main, image: web }], ${fields} }`
+const OF_OTHER_ZONE = '{ nodeSelectorTerms: [{ matchExpressions: [{ key: zone, operator: Exists }] }] }'
+
+it.for([
+  { lab: 5, field: 'spec.volumes', fields: 'volumes: [{ name: notes, emptyDir: {} }]' },
+  { lab: 5, field: 'spec.securityContext', fields: 'securityContext: { runAsUser: 1000 }' },
+  { lab: 3, field: 'spec.volumes[0]', fields: 'volumes: [{ name: notes, persistentVolumeClaim: { claimName: a } }]' },
+  {
+    lab: 3,
+    field: 'spec.affinity.nodeAffinity',
+    fields: `affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ${OF_OTHER_ZONE} } }`,
+  },
+] as const)('lab $lab: a pod that needs $field waits with an Event, and others run', async ({ lab, field, fields }) => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false, components: smallComponents([lab]) })
+  await applyManifest(cluster, `${deploymentWith('needy', fields)}\n---${deploymentWith('plain', '')}`)
+  await cluster.run(30_000)
+
+  const pods = cluster.list<Pod>(resources.pods).sort((a, b) => a.metadata.name.localeCompare(b.metadata.name))
+  expect(pods.map(({ metadata, status }) => `${metadata.labels?.app} ${status?.phase}`)).toEqual([
+    'needy Pending',
+    'plain Running',
+  ])
+  const ofNeedy = cluster
+    .list<CoreEvent>(resources.events)
+    .filter((each) => each.involvedObject.uid === pods[0]!.metadata.uid)
+  expect(ofNeedy.map(({ message }) => message)).toContainEqual(expect.stringContaining(`The pod needs ${field}`))
+
+  await cluster.client.delete(resources.deployments, { namespace: 'default', name: 'needy' })
+  await cluster.run(60_000)
+  expect(cluster.list(resources.pods)).toHaveLength(1)
+  expect(cluster.errors.filter(({ message }) => !message.includes('must wait'))).toEqual([])
+})
+
+it('lab 3: a pod waits until the taint of the only node is gone', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false, components: smallComponents([3]) })
+  const setTaints = (taints: object[]) =>
+    cluster.client.patch(resources.nodes, { name: 'node-1' }, 'application/merge-patch+json', { spec: { taints } })
+  await setTaints([{ key: 'reserved', value: 'yes', effect: 'NoSchedule' }])
+  await applyManifest(cluster, deploymentWith('web', ''))
+  await cluster.run(30_000)
+  const statusOfPod = () => cluster.list<Pod>(resources.pods)[0]!.status
+  expect(statusOfPod()?.conditions).toMatchObject([{ message: expect.stringContaining('had taint {reserved: yes}') }])
+
+  await setTaints([])
+  await cluster.run(30_000)
+  expect(statusOfPod()?.phase).toBe('Running')
+})

@@ -2,34 +2,9 @@
  * Fields that no small component acts on. The small API server refuses those without which a pod would lack its data,
  * its settings or its isolation, or would run in a forbidden place. It stores the others with a warning.
  */
-import type { ApiObject, Container, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
+import type { ApiObject, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
+import { ignoredFieldsOf, isNeeded, setAmong } from '#kit/api/small-pod-fields.ts'
 
-const OF_POD = [
-  'volumes',
-  'initContainers',
-  'topologySpreadConstraints',
-  'priorityClassName',
-  'schedulingGates',
-  'securityContext',
-  'hostNetwork',
-  'hostAliases',
-  'activeDeadlineSeconds',
-  'readinessGates',
-  'imagePullSecrets',
-  'hostname',
-  'subdomain',
-  'shareProcessNamespace',
-  'hostPID',
-  'hostIPC',
-  'runtimeClassName',
-  'dnsConfig',
-  'resourceClaims',
-  'overhead',
-]
-const OF_CONTAINER = ['lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
-const REFUSED =
-  /\.(volumes|volumeMounts|initContainers|envFrom|valueFrom|securityContext|runtimeClassName|hostUsers|hostNetwork|schedulingGates|required\w+)$/
-const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 /** No old ReplicaSet is ever removed. */
 const DEFAULT_HISTORY = 10
 
@@ -38,6 +13,8 @@ export function warningsAbout(object: ApiObject): string[] {
   return fieldsWithoutEffect(object).map((field) => {
     if (field.endsWith('.limits'))
       return `${field} are not enforced in the small cluster. They only count as requests if there are none`
+    if (field === 'spec.taints')
+      return `${field} evict no pod in the small cluster, and tolerations have no effect there`
     const exception = /Recreate$|maxUnavailable$/.test(field) ? ', unless a new pod fits on no node' : ''
     return `${field} has no effect in the small cluster${exception}`
   })
@@ -50,14 +27,14 @@ export function warningsAbout(object: ApiObject): string[] {
 export function refusedField(object: ApiObject, old?: ApiObject): string | undefined {
   if (object.metadata?.ownerReferences?.length) return undefined
   const stored = old ? fieldsWithoutEffect(old) : []
-  return fieldsWithoutEffect(object).find((field) => REFUSED.test(field) && !stored.includes(field))
+  return fieldsWithoutEffect(object).find((field) => isNeeded(field) && !stored.includes(field))
 }
 
 function fieldsWithoutEffect(object: ApiObject): string[] {
   const fields = setAmong(object.metadata, ['finalizers']).map((field) => `metadata.${field}`)
-  if (object.kind === 'Pod') return [...fields, ...ofPod(object as Pod, 'spec')]
+  if (object.kind === 'Pod') return [...fields, ...ignoredFieldsOf((object as Pod).spec, 'spec')]
   if (object.kind === 'ReplicaSet')
-    return [...fields, ...ofPod((object as ReplicaSet).spec?.template ?? {}, 'spec.template.spec')]
+    return [...fields, ...ignoredFieldsOf((object as ReplicaSet).spec?.template?.spec, 'spec.template.spec')]
   if (object.kind === 'Deployment') return [...fields, ...ofDeployment(object as Deployment)]
   if (object.kind === 'Node')
     return [...fields, ...setAmong((object as Node).spec, ['taints']).map(() => 'spec.taints')]
@@ -85,40 +62,5 @@ function ofDeployment({ spec }: Deployment): string[] {
     ...(['25%', '0%', 0].includes(maxUnavailable) ? [] : ['strategy.rollingUpdate.maxUnavailable']),
     ...(spec?.revisionHistoryLimit === DEFAULT_HISTORY ? [] : ['revisionHistoryLimit']),
   ]
-  return [...fields.map((field) => `spec.${field}`), ...ofPod(spec?.template ?? {}, 'spec.template.spec')]
-}
-
-function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {
-  const ofContainers = (spec?.containers ?? []).flatMap((container, at) =>
-    ofContainer(container).map((field) => `containers[${at}].${field}`),
-  )
-  const ofAffinity = Object.entries(spec?.affinity ?? {}).flatMap(([kind, terms]) =>
-    setAmong(terms, Object.keys(terms ?? {})).map((field) => `affinity.${kind}.${field}`),
-  )
-  const ofUsers = spec?.hostUsers === false ? ['hostUsers'] : []
-  return [...setAmong(spec, OF_POD), ...ofAffinity, ...ofUsers, ...ofContainers].map((field) => `${path}.${field}`)
-}
-
-function ofContainer(container: Container): string[] {
-  const { resources, env = [], ports = [] } = container
-  const ofProbes = PROBES.flatMap((probe) => [
-    ...setAmong(container[probe], ['terminationGracePeriodSeconds']).map((field) => `${probe}.${field}`),
-    ...(container[probe]?.httpGet?.host ? [`${probe}.httpGet.host`] : []),
-    ...(container[probe]?.tcpSocket?.host ? [`${probe}.tcpSocket.host`] : []),
-  ])
-  return [
-    ...setAmong(container, OF_CONTAINER),
-    ...ofProbes,
-    ...setAmong(resources, ['limits']).map((field) => `resources.${field}`),
-    ...env.flatMap(({ valueFrom }, at) => (valueFrom ? [`env[${at}].valueFrom`] : [])),
-    ...ports.flatMap(({ hostPort }, at) => (hostPort ? [`ports[${at}].hostPort`] : [])),
-  ]
-}
-
-/** An empty map or list is not set: defaults leave such. */
-function setAmong(part: object | undefined, fields: readonly string[]): string[] {
-  return Object.entries(part ?? {})
-    .filter(([field, value]) => fields.includes(field) && value)
-    .filter(([, value]) => typeof value !== 'object' || Object.keys(value).length > 0)
-    .map(([field]) => field)
+  return [...fields.map((field) => `spec.${field}`), ...ignoredFieldsOf(spec?.template?.spec, 'spec.template.spec')]
 }

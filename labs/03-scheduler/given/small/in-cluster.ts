@@ -13,6 +13,7 @@ import { startListWatch } from '#kit/client/list-watch.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
+import { withSafeView } from './safe-view.ts'
 import { roomsOf, whyUnschedulable } from './why-pending.ts'
 
 const SCHEDULER = 'default-scheduler'
@@ -22,7 +23,7 @@ const OVERDUE = 'A node has room for this pod, but the scheduler has not bound t
 
 export function schedulerInCluster(run: (context: Context) => Promise<void>, context: Context): Promise<void> {
   void explainWaitingPods(context)
-  return runComponent(run, { ...context, client: withNamedBindings(context.client) })
+  return runComponent(run, { ...context, client: withSafeView(withNamedBindings(context.client)) })
 }
 
 /** Adds the pod's name to each Binding. The big API server demands it there as well as in the path. */

@@ -4,7 +4,9 @@
  */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
+import { needOfBigScheduler } from '#kit/api/small-pod-fields.ts'
 import { type Amounts, allocatableOf, requestedBy } from './amounts.ts'
+import { forbiddingTaintOf } from './safe-view.ts'
 
 export interface Room {
   readonly node: Node
@@ -28,6 +30,9 @@ export function roomsOf(nodes: readonly Node[], pods: readonly Pod[]): Room[] {
 
 /** "0/3 nodes are available: 3 Insufficient cpu." Undefined if the pod fits on some node. */
 export function whyUnschedulable(pod: Pod, rooms: readonly Room[]): string | undefined {
+  const field = needOfBigScheduler(pod)
+  if (field)
+    return `The pod needs ${field}, which the small scheduler does not support. Start the cluster without lab 3 in --small.`
   if (rooms.length === 0) return 'no nodes available to schedule pods'
   const ofNodes = rooms.map((room) => objections(pod, room))
   if (ofNodes.some((reasons) => reasons.length === 0)) return undefined
@@ -40,6 +45,8 @@ function objections(pod: Pod, { node, free }: Room): string[] {
   if (node.spec?.unschedulable) return ['node(s) were unschedulable']
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready?.status !== 'True') return ['node(s) were not ready']
+  const taint = forbiddingTaintOf(node)
+  if (taint) return [`node(s) had taint {${taint.key}: ${taint.value ?? ''}}`]
   if (!matchesLabels(pod.spec?.nodeSelector ?? {}, node.metadata?.labels)) {
     return ["node(s) didn't match Pod's node affinity/selector"]
   }

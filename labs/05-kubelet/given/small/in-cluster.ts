@@ -6,6 +6,7 @@ import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { askOnce } from '../probes/probe-questions.ts'
 import { admittingRuntime } from './admitting-runtime.ts'
+import { holdingRuntime } from './holding-runtime.ts'
 import { kubeletClient, type ReadNodeInfo } from './kubelet-client.ts'
 import type { Machine } from './machine.ts'
 import { type AskProbe, reportOnPods } from './pod-reports.ts'
@@ -32,6 +33,7 @@ export function kubeletInCluster(
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
   if (admitsPods) machine = { ...machine, runtime: admittingRuntime(context, machine) }
   if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }
+  machine = { ...machine, runtime: holdingRuntime(context, machine) }
   return runComponent(run, { ...context, client }, machine)
 }
 
