@@ -5,9 +5,9 @@ import { INDEX } from '#course/guides/reading-path.ts'
 import { readBook, readingPage } from '#pages/guides/book.ts'
 import { isOfLab, readGuidePages } from '#pages/guides/guide-pages.ts'
 import { createSearch, type Match } from '#pages/search/find-sections.ts'
-import { englishWords, searchedSections } from '#pages/search/search-data.ts'
+import { searchedSections } from '#pages/search/search-data.ts'
 import type { Section } from '#pages/search/sections.ts'
-import { ABOUT_LOOSER, describeMatch, summaryOf } from '#pages/search/wording.ts'
+import { describeMatch, summaryOf } from '#pages/search/wording.ts'
 import { wordsOf } from '#pages/words.ts'
 import { indent, wrap } from '#terminal/layout.ts'
 import type { Paint } from '#terminal/paint.ts'
@@ -32,15 +32,14 @@ export interface Listing {
 const MAX_HITS = 5
 
 export function searchGuides(query: string, guides: Guides, { paint, width }: Screen): Listing {
-  const answer = createSearch({ sections: sectionsOf(guides), realWords: englishWords() })(query)
+  const answer = createSearch(sectionsOf(guides))(query)
   const entry = (match: Match) => {
     const { title, excerpt } = describeMatch(match)
     const below = [...wrap(excerpt, width - 2).map(paint.quiet), paint.link(commandFor(match, guides))]
     return ['', ...wrap(title, width).map(paint.strong), ...indent(below, 2)]
   }
   const hits = answer.hits.slice(0, MAX_HITS).flatMap(entry)
-  const looser = answer.looser.length > 0 ? ['', ABOUT_LOOSER, ...answer.looser.flatMap(entry)] : []
-  return { lines: [summaryOf(answer, MAX_HITS), ...hits, ...looser], isFound: hits.length > 0 }
+  return { lines: [...wrap(summaryOf(answer), width), ...hits], isFound: answer.isFound }
 }
 
 /** A terminal cannot follow the links of the book's index, so each entry gets its command. */

@@ -309,13 +309,13 @@ describeWith(['chromium'], 'the book', () => {
     expect(await page.$eval('#found a', (link) => link.textContent)).toMatch(first)
   })
 
-  it('says that a message was not found, and opens no looser match with Enter', async () => {
+  it('says that a message was not found, and opens no similar section with Enter', async () => {
     await open('glossary.html')
     await page.click('#query')
     await page.keyboard.sendCharacter('Unable to connect to the server: net/http: TLS handshake timeout')
-    await page.waitForSelector('#found .looser a')
+    await page.waitForSelector('#found .similar a')
     await page.keyboard.press('Enter')
-    expect(await page.$eval('#found', (found) => found.textContent)).toMatch(/^This message was not found.*Looser/)
+    expect(await page.$eval('#found', (found) => found.textContent)).toMatch(/^This was not found in the book/)
     expect(await page.$('#found:not([hidden])')).not.toBeNull()
   })
 

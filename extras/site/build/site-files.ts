@@ -13,8 +13,7 @@ import { readChapters } from '#lessons/engine/read-chapters.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { readBook } from '#pages/guides/book.ts'
 import { readGuidePages } from '#pages/guides/guide-pages.ts'
-import { englishWords, searchedSections } from '#pages/search/search-data.ts'
-import { realWordsNear } from '#pages/search/spelling.ts'
+import { searchedSections } from '#pages/search/search-data.ts'
 import { faceFiles } from '#pages/style/face.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { findExits, withLinksToBook } from '../book/exits.ts'
@@ -126,8 +125,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   // A page that was opened as a file may load scripts, but no other data.
   const search = bundlePage(new URL('../search/page/main.ts', import.meta.url))
   const sections = [...searchedSections(book, pages), ...trailSections(trail)]
-  const realWords = realWordsNear(sections, new Set(englishWords()))
-  files.set('search.js', `const SEARCH_DATA = ${JSON.stringify({ sections, realWords })};\n${search}`)
+  files.set('search.js', `const SECTIONS = ${JSON.stringify(sections)};\n${search}`)
   addVersion(files)
   if (addresses.site) files.set('sitemap.xml', sitemap([...files.keys()], addresses.site))
   files.set('service-worker.js', serviceWorker(files))

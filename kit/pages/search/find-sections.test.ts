@@ -11,31 +11,33 @@ const TEXTS = {
   '4.3 ReplicaSets': 'Count the pods.',
 }
 const sections = Object.entries(TEXTS).map(([page, text]) => ({ page, heading: page, text, link: `${page}#top` }))
-const search = createSearch({ sections, realWords: [] })
+const search = createSearch(sections)
 
 it.each([
-  ['too old resource version', ['Watches']],
-  ['split brain', ['Elections', 'Components']],
-  ['"split brain"', ['Elections']],
-  ['“split brain” leaders', ['Elections']],
-  ['"brain split"', []],
-  ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', ['Conflicts']],
-  ['Error: the object has been deleted by a tool', []],
-  ['Step 4.3', ['4.3 ReplicaSets', 'Components']],
-  ['electi', ['Elections']],
-  ['elektions', ['Elections']],
-  ['too old resuorce version', ['Watches']],
-  ['"elektions"', []],
-  ['zebra', []],
-  ['(*[', []],
-])('finds for %s: %j', (query, pages) => {
-  expect(search(query).hits.map(({ page }) => page)).toEqual(pages)
+  ['too old resource version', 'Watches'],
+  ['split brain', 'Elections'],
+  ['"split brain"', 'Elections'],
+  ['“split brain” leaders', 'Elections'],
+  ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', 'Conflicts'],
+  ['Step 4.3', '4.3 ReplicaSets'],
+  ['lab 4.3.', '4.3 ReplicaSets'],
+  ['electi', 'Elections'],
+])('finds %s first in %s', (query, page) => {
+  const { hits, isFound } = search(query)
+  expect([hits[0]?.page, isFound]).toEqual([page, true])
 })
 
-it('keeps the sections that have only some of the words apart', () => {
-  const { hits, looser } = search('pods "my-app" modified')
-  expect(hits).toEqual([])
-  expect(looser.map(({ page }) => page)).toEqual(['Conflicts'])
+it.each(['"brain split"', 'Error: the object has been deleted by a tool', 'zebra', '(*[', ''])(
+  'does not claim to have found %j',
+  (query) => {
+    expect(search(query).isFound).toBe(false)
+  },
+)
+
+it('suggests another spelling, and lists its sections as similar', () => {
+  const { hits, ...answer } = search('too old resuorce version')
+  expect(answer).toEqual({ isFound: false, suggestion: 'too old resource version' })
+  expect(hits.map(({ page }) => page)).toContain('Watches')
 })
 
 it('marks a phrase as a whole, and otherwise its longer words', () => {

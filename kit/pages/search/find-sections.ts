@@ -1,21 +1,20 @@
 /**
- * The search of the site and of `npm run guide`. It answers, or says that it cannot: a section is a *hit* only if it has
- * all that was asked for. Sections that merely share some words are kept apart.
+ * The search of the site and of `npm run guide`. Keywords, questions and pasted error messages all get the same search.
  *
- * MiniSearch finds and scores the sections. What a hit must have depends on the query, which is the number of a step,
- * an error message, or some keywords.
+ * MiniSearch finds and scores the sections that share words with the query. They are then ranked by how well they fit:
+ *
+ * 1. entries of the book's index that name the error message in the query
+ * 2. questions of the index, and headings, that have all words of the query
+ * 3. sections that have all words, or that quote most of a message
+ * 4. all others
+ *
+ * The answer says whether the best section is one of the first three kinds. If not, the book lacks what was asked for.
  */
-import MiniSearch, { type SearchOptions } from 'minisearch'
+import MiniSearch from 'minisearch'
 import { isFiller, MAX_QUERY_LENGTH, wordsOf } from '../words.ts'
-import { type Explanation, entriesFor, looksLikeMessage, sectionsQuoting, tellingWordsOf } from './messages.ts'
+import { entriesFor, quotedPartOf, tellingWordsOf } from './messages.ts'
 import type { Section } from './sections.ts'
-import { createCorrector } from './spelling.ts'
-
-export interface SearchData {
-  readonly sections: readonly Section[]
-  /** English words that must not be taken for typing mistakes. */
-  readonly realWords: readonly string[]
-}
+import { suggestSpelling } from './spelling.ts'
 
 export interface Match extends Section {
   /** The words to mark in the section. */
@@ -25,96 +24,123 @@ export interface Match extends Section {
 export interface Answer {
   /** The best is first. */
   readonly hits: readonly Match[]
-  /** If there is no hit, these sections have some of the words. */
-  readonly looser: readonly Match[]
-  readonly isMessage: boolean
-  /** The query that was searched for, if the typed one had a mistake. */
-  readonly corrected?: string
+  /** False if the hits only share some words with the query. */
+  readonly isFound: boolean
+  /** Another spelling of a query that was not found. */
+  readonly suggestion: string | undefined
 }
 
 export type Search = (query: string) => Answer
 
-/** Further sections of a page come after those of all other pages. */
+/** How well a section fits the query. More is better. */
+const FIT = { sameHeading: 4, message: 3, heading: 2, paragraph: 1, someWords: 0 }
+/** Further sections of a page come after the equally fitting sections of all other pages. */
 const MAX_PER_PAGE = 2
-const MAX_LOOSER = 5
-/** Only so many of the sections with a message's words are read for its clauses. */
-const MAX_CANDIDATES = 200
+/** Only so many sections are read, to see how well they fit. */
+const MAX_CANDIDATES = 300
+/** A long section has more words than these by chance, so they must stand in one paragraph. */
+const MAX_KEYWORDS = 4
 const QUOTED = /["“„]([^"“”]+)["”“]/g
-const STEP = /^(?:step +)?(\d\.\d+)$/i
-/** A heading that is the very question of the reader counts so many times more. */
-const SAME_HEADING = 10
-/** In a looser match, a word of this length may have two wrong letters. */
-const LONG_WORD = 9
+const STEP = /^(?:(?:step|lab|chapter) +)?(\d\.\d+)\.?$/i
 
-export function createSearch({ sections, realWords }: SearchData): Search {
+interface Ranked {
+  readonly match: Match
+  readonly fit: number
+  readonly score: number
+}
+
+/** A section as `spaced` writes it. Each paragraph begins with the heading. */
+interface SectionWords {
+  readonly heading: string
+  readonly paragraphs: readonly string[]
+  readonly whole: string
+}
+
+const wordsOfSections = new WeakMap<Section, SectionWords>()
+
+export function createSearch(sections: readonly Section[]): Search {
   const index = new MiniSearch({ fields: ['page', 'heading', 'text'], tokenize: wordsOf })
   index.addAll(sections.map((section, id) => ({ ...section, id })))
-  const correct = createCorrector(index, sections, realWords)
+  const headings = sections.map(({ heading }) => spaced(heading))
   const entries = sections.filter(({ messages }) => messages)
 
-  function find(words: readonly string[], options: SearchOptions): { section: Section; score: number }[] {
-    const boostDocument = (id: number) => sections[id]!.weight ?? 1
-    const found = index.search(words.join(' '), { boost: { page: 2, heading: 2 }, boostDocument, ...options })
-    return found.map(({ id, score }) => ({ section: sections[id]!, score }))
-  }
-
   /** The step's chapter and its task are followed by the sections that mention it. */
-  function findStep(id: string): Match[] {
+  function findStep(id: string): Ranked[] {
     const own = sections.filter(({ page, text }) => page.startsWith(`${id} `) && text !== '')
     const openings = uniqueBy(own, ({ link }) => link.split('#')[0]!)
     const mention = new RegExp(String.raw`(?<![\d.])${id.replace('.', '\\.')}(?!\.?\d)`)
     const mentions = sections.filter((section) => mention.test(section.text) && !own.includes(section))
-    return [...openings, ...mentions].map((section) => ({ ...section, query: id }))
+    return [...openings, ...mentions].map((each) => ({ match: { ...each, query: id }, fit: FIT.heading, score: 0 }))
   }
 
-  function findMessage(message: string): Match[] {
-    // People also describe a fault in their own words, such as "service has no endpoints".
-    const questions = findKeywords(message).filter(({ link }) => link.includes('?'))
-    const best = find(tellingWordsOf(message), {}).slice(0, MAX_CANDIDATES)
-    const candidates = best.map(({ section }) => section)
-    return [...questions, ...sectionsQuoting(message, candidates).map(toMatch)]
-  }
-
-  /** MiniSearch knows nothing about the order of words, so this prefers the sections that have them side by side. */
-  function findKeywords(query: string): Match[] {
+  function findWords(query: string, suggestion = ''): Ranked[] {
     const words = wordsOf(query)
-    const needed = words.every(isFiller) ? words : words.filter((word) => !isFiller(word))
-    const phrases = [...query.matchAll(QUOTED)].map(([, phrase]) => spaced(phrase!))
-    // The last word may not be finished.
-    const ranked = find(needed, { combineWith: 'AND', prefix: (word) => word === words.at(-1) })
-      .map(({ section, score }) => {
-        const text = spaced(`${section.heading} ${section.text}`)
-        const isSame = words.length > 1 && spaced(section.heading) === spaced(query)
-        return { section, text, score: score * longestRun(words, text) ** 2 * (isSame ? SAME_HEADING : 1) }
-      })
-      .filter(({ text }) => phrases.every((phrase) => text.includes(phrase)))
-      .sort((a, b) => b.score - a.score)
-    return spreadOverPages(ranked.map(({ section }) => ({ ...section, query })))
-  }
-
-  function findLooser(query: string): Match[] {
-    const words = tellingWordsOf(query.replace(QUOTED, ' $1 '))
-    const found = find(words, { fuzzy: (word) => (word.length >= LONG_WORD ? 2 : false) })
-    return spreadOverPages(found.map(({ section }) => ({ ...section, query: words.join(' ') }))).slice(0, MAX_LOOSER)
+    const wanted = words.every(isFiller) ? words : words.filter((word) => !isFiller(word))
+    const found = index.search([...new Set([...wanted, ...tellingWordsOf(suggestion)])].join(' '), {
+      boost: { page: 2, heading: 4 },
+      boostDocument: (id: number) => sections[id]!.weight ?? 1,
+      // The last word may not be finished.
+      prefix: (word) => word === words.at(-1),
+    })
+    const named = entriesFor(query, entries).map(({ section, shared }) => ({
+      match: { ...section, query: shared },
+      fit: FIT.message,
+      score: shared.length,
+    }))
+    const asked = spaced(query)
+    const sameHeading = sections.filter((_, at) => headings[at] === asked)
+    const judge = judgeFor(query, wanted)
+    const others = found.slice(0, MAX_CANDIDATES).map(({ id, score }) => judge(sections[id]!, score))
+    const same = sameHeading.map((section) => ({ ...judge(section, section.weight ?? 1), fit: FIT.sameHeading }))
+    return spreadOverPages([...same, ...named, ...others].sort((a, b) => b.fit - a.fit || b.score - a.score))
   }
 
   return function search(typed): Answer {
     const query = typed.trim().slice(0, MAX_QUERY_LENGTH)
-    const isMessage = looksLikeMessage(query)
-    const answer = (hits: Match[]) => ({ hits, looser: hits.length > 0 ? [] : findLooser(query), isMessage })
     const step = STEP.exec(query)?.[1]
-    if (step) return answer(findStep(step))
-    const corrected = isMessage || query.match(QUOTED) ? query : correct(query)
-    // A short message, such as "Exit Code: 137", cannot be told from keywords. So the index is always asked.
-    const inIndex = entriesFor(corrected, entries).map(toMatch)
-    const others = isMessage ? findMessage(query) : findKeywords(corrected)
-    const hits = uniqueBy([...inIndex, ...others], ({ link }) => link.replace(/\?[^#]*/, ''))
-    return corrected === query ? answer(hits) : { ...answer(hits), corrected }
+    const suggestion = suggestSpelling(query, index)
+    const ranked = step ? findStep(step) : findWords(query, suggestion)
+    const isFound = (ranked[0]?.fit ?? FIT.someWords) > FIT.someWords
+    const hits = uniqueBy(ranked, ({ match }) => match.link.replace(/\?[^#]*/, '')).map(({ match }) => match)
+    // A spelling is worth suggesting only if the book has an answer to it.
+    const helps = !isFound && suggestion !== undefined && findWords(suggestion)[0]!.fit > FIT.someWords
+    return { hits, isFound, suggestion: helps ? suggestion : undefined }
   }
 }
 
-function toMatch({ section, shared }: Explanation): Match {
-  return { ...section, query: shared }
+/** @param wanted the words of the query that a section must have */
+function judgeFor(query: string, wanted: readonly string[]): (section: Section, score: number) => Ranked {
+  const words = wordsOf(query)
+  const phrases = [...query.matchAll(QUOTED)].map(([, phrase]) => spaced(phrase!))
+  // "Not ready" is another subject than "ready".
+  const negated = spaced(query).match(/ not? \S+/g) ?? []
+  // A word may have an ending, such as that of the plural.
+  const needed = [...phrases, ...negated, ...wanted.map((word) => ` ${word}`)]
+  const hasAll = (text: string) => needed.every((part) => text.includes(part))
+  const quotedPartIn = quotedPartOf(query)
+
+  return (section, score) => {
+    const { heading, paragraphs, whole } = wordsIn(section)
+    // MiniSearch knows nothing about the order of words, so this prefers the sections that have them side by side.
+    const ranked = { match: { ...section, query }, score: score * longestRun(words, whole) ** 2 }
+    if (hasAll(heading)) return { ...ranked, fit: FIT.heading }
+    if (wanted.length <= MAX_KEYWORDS ? hasAll(whole) : paragraphs.some(hasAll))
+      return { ...ranked, fit: FIT.paragraph }
+    const quoted = quotedPartIn(section.text, whole)
+    if (quoted) return { ...ranked, match: { ...section, query: quoted }, fit: FIT.paragraph }
+    return { match: ranked.match, score, fit: FIT.someWords }
+  }
+}
+
+/** Reads a section only once, and only when a search needs it. */
+function wordsIn(section: Section): SectionWords {
+  const known = wordsOfSections.get(section)
+  if (known) return known
+  const heading = spaced(section.heading)
+  const paragraphs = section.text.split('\n').map((paragraph) => heading + spaced(paragraph))
+  const words = { heading, paragraphs, whole: paragraphs.join('') }
+  wordsOfSections.set(section, words)
+  return words
 }
 
 /** The words of a text, each with a space on both sides. */
@@ -138,15 +164,13 @@ function uniqueBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
   return items.filter((_, at) => keys.indexOf(keys[at]!) === at)
 }
 
-function spreadOverPages(found: readonly Match[]): Match[] {
+function spreadOverPages(ranked: readonly Ranked[]): Ranked[] {
   const counts = new Map<string, number>()
-  const best: Match[] = []
-  const further: Match[] = []
-  for (const match of found) {
-    const count = (counts.get(match.page) ?? 0) + 1
-    counts.set(match.page, count)
-    if (count <= MAX_PER_PAGE) best.push(match)
-    else further.push(match)
+  const further = new Set<Ranked>()
+  for (const each of ranked) {
+    const count = (counts.get(each.match.page) ?? 0) + 1
+    counts.set(each.match.page, count)
+    if (count > MAX_PER_PAGE) further.add(each)
   }
-  return [...best, ...further]
+  return ranked.toSorted((a, b) => b.fit - a.fit || Number(further.has(a)) - Number(further.has(b)))
 }

@@ -9,17 +9,11 @@
 import { isFiller, wordsOf } from '../words.ts'
 import type { Section } from './sections.ts'
 
-export interface Explanation {
+interface Explanation {
   readonly section: Section
   /** The words that the section shares with the message. */
   readonly shared: string
 }
-
-const QUESTION = /^(why|how|what|when|where|which|who|can|does|do|is|are|should)\s/i
-const SIGN_OF_MESSAGE =
-  /: |\S\s+\\?["“']|\d\/\d|\b(errors?|err|warning|failed|cannot|unable|no|not|must|denied|refused|invalid|forbidden|exceeded|timeout|timed|already)\b|n['’]t\b/i
-/** With fewer words, a query is a list of keywords, even if one of them is "error". */
-const MIN_WORDS = 4
 
 /** These words wrap the causes of all kinds of errors. */
 const WRAPPING = new Set(
@@ -33,44 +27,42 @@ const END_OF_CLAUSE = /[:;,.](?:\s|$)|\s[-(=]\s?|\)[:\s]|\s{2,}|\n/
 /** A clause is evidence if it has so many words, and so many of them that neither fill nor wrap. */
 const MIN_CLAUSE = { words: 3, telling: 2 }
 /** Two different errors often have one clause in common, so a section must quote this share of the telling words. */
-const MIN_QUOTED_SHARE = 0.5
+const MIN_QUOTED_SHARE = 0.8
 
 const BETWEEN_WORDS = '[^a-z0-9]+'
 /** What "…" stands for in the index: one name if it is in quotation marks, and otherwise any text. */
 const ONE_NAME = String.raw`\S+`
 const ANY_TEXT = '.{0,200}?'
-const PIECES_OF_PHRASE = /["“]…["”]|…|[a-z0-9]+/gi
-
-export function looksLikeMessage(query: string): boolean {
-  return wordsOf(query).length >= MIN_WORDS && SIGN_OF_MESSAGE.test(query) && !QUESTION.test(query)
-}
+const PIECES_OF_PHRASE = /["“]…["”]|…|\d\/\d|[a-z0-9]+/gi
 
 /** The message without its names, and without the words that all messages have. */
 export function tellingWordsOf(message: string): string[] {
   return wordsOf(message.replace(NAME, ' ')).filter(isTelling)
 }
 
-/** The entries of the index that have a fixed part of the message. The one that has the most of it is first. */
+/** The entries of the index that have a fixed part of the message. */
 export function entriesFor(message: string, entries: readonly Section[]): Explanation[] {
   const matches = entries.map((section) => {
     const phrases = (section.messages ?? []).filter((phrase) => patternOf(phrase).test(message))
     return { section, shared: phrases.join(' ') }
   })
-  return longestFirst(matches)
+  return matches.filter(({ shared }) => shared !== '')
 }
 
-export function sectionsQuoting(message: string, candidates: readonly Section[]): Explanation[] {
+/**
+ * Returns a function that gives the clauses of the message that a text quotes, if they are most of the message. That
+ * function also takes the text's words in small letters, with which it rules out most texts quickly.
+ */
+export function quotedPartOf(message: string): (text: string, words: string) => string | undefined {
   const clauses = clausesOf(message)
-  const needed = new Set(tellingWordsOf(message)).size * MIN_QUOTED_SHARE
-  const matches = candidates.map((section) => {
-    const text = ` ${withoutNames(section.text)} `
-    return { section, shared: clauses.filter((clause) => text.includes(` ${clause} `)).join(' ') }
-  })
-  return longestFirst(matches.filter(({ shared }) => new Set(tellingWordsOf(shared)).size >= needed))
-}
-
-function longestFirst(matches: readonly Explanation[]): Explanation[] {
-  return matches.filter(({ shared }) => shared !== '').sort((a, b) => b.shared.length - a.shared.length)
+  const telling = [...new Set(tellingWordsOf(message))]
+  const needed = telling.length * MIN_QUOTED_SHARE
+  return (text, words) => {
+    if (clauses.length === 0 || telling.filter((word) => words.includes(word)).length < needed) return undefined
+    const unnamed = ` ${withoutNames(text)} `
+    const quoted = clauses.filter((clause) => unnamed.includes(` ${clause} `)).join(' ')
+    return quoted !== '' && new Set(tellingWordsOf(quoted)).size >= needed ? quoted : undefined
+  }
 }
 
 function clausesOf(message: string): string[] {
@@ -89,13 +81,13 @@ function isTelling(word: string): boolean {
   return !isFiller(word) && !WRAPPING.has(word)
 }
 
-/** @param phrase of the index. Its counts stand for any count, and its words may be in the plural. */
+/** @param phrase of the index. In `0/3`, the 3 stands for any count. Its words may be in the plural. */
 function patternOf(phrase: string): RegExp {
   // kubectl prints such a word in the place of a value.
   if (/^<\w+>$/.test(phrase)) return new RegExp(phrase)
   const pieces = (phrase.match(PIECES_OF_PHRASE) ?? []).map((piece) => {
     if (piece.includes('…')) return piece === '…' ? ANY_TEXT : ONE_NAME
-    return /^\d$/.test(piece) ? String.raw`\d+` : `${piece}s?`
+    return piece.includes('/') ? piece.replace(/\d$/, String.raw`\d+`) : `${piece}s?`
   })
   const words = pieces.join(BETWEEN_WORDS)
   // An ordinary word, such as "Pending", counts only as a message's last cause, or as the status in a row of pods.

@@ -1,6 +1,4 @@
 /** Collects what the search can find. It renders nothing, so the terminal can afford it for each search. */
-import { readFileSync } from 'node:fs'
-import wordListFile from 'word-list'
 import { INDEX } from '#course/guides/reading-path.ts'
 import type { Book } from '../guides/book.ts'
 import type { GuidePage } from '../guides/guide-pages.ts'
@@ -23,8 +21,4 @@ export function searchedSections(book: Book, others: readonly GuidePage[]): Sect
     return cut(page).map((section) => ({ ...section, weight }))
   })
   return [...inBook, ...withoutParagraphsOf(inBook, others.flatMap(cut))]
-}
-
-export function englishWords(): string[] {
-  return readFileSync(wordListFile, 'utf8').split('\n')
 }

@@ -3,16 +3,16 @@
 import { placesOf } from '../words.ts'
 import type { Answer, Match } from './find-sections.ts'
 
-export const ABOUT_LOOSER = 'Looser matches, which only share some of its words:'
 /** An excerpt has about so many characters before its first match, and so many in all. */
 const BEFORE = 40
 const EXCERPT = 160
 
-/** @param shown how many hits are listed at most */
-export function summaryOf({ hits, isMessage, corrected }: Answer, shown: number): string {
-  if (hits.length === 0) return isMessage ? 'This message was not found in the book.' : 'This was not found.'
-  const count = hits.length > shown ? `The best ${shown} of ${hits.length} sections` : `${hits.length} found`
-  return corrected ? `${count} for “${corrected}”` : count
+/** The line above the hits. */
+export function summaryOf({ hits, isFound, suggestion }: Answer): string {
+  if (isFound) return 'The best matches:'
+  const question = suggestion ? ` Did you mean “${suggestion}”?` : ''
+  const aboutHits = hits.length > 0 ? ' These sections only have similar words:' : ''
+  return `This was not found in the book.${question}${aboutHits}`
 }
 
 /** An entry of the index has no text. Its link quotes the first words of its answer. */

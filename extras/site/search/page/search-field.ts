@@ -2,7 +2,7 @@
 
 import { html } from '#pages/elements.ts'
 import type { Match, Search } from '#pages/search/find-sections.ts'
-import { ABOUT_LOOSER, describeMatch, summaryOf } from '#pages/search/wording.ts'
+import { describeMatch, summaryOf } from '#pages/search/wording.ts'
 import { placesOf } from '#pages/words.ts'
 import { loadScript } from '../../workers/page/load-script.ts'
 
@@ -16,7 +16,7 @@ export function offerSearch(): void {
   field.addEventListener('keydown', async ({ key }) => {
     if (key !== 'Enter') return
     await show(field, found)
-    // A looser match is not an answer, so Enter does not open it.
+    // A section that only has similar words is not an answer, so Enter does not open it.
     if (!found.hidden) found.querySelector<HTMLElement>('.hits a')?.click()
   })
   document.addEventListener('click', ({ target }) => {
@@ -63,15 +63,9 @@ async function show(field: HTMLInputElement, found: HTMLElement): Promise<void> 
   }
   if (field.value !== typed) return
   const answer = (globalThis as { kitSearch?: Search }).kitSearch!(typed)
-  status.textContent = summaryOf(answer, MAX_RESULTS)
-  const hits = html('ul', { class: 'hits' }, ...answer.hits.slice(0, MAX_RESULTS).map(entry))
-  const looser = html(
-    'div',
-    { class: 'looser' },
-    html('p', {}, ABOUT_LOOSER),
-    html('ul', {}, ...answer.looser.map(entry)),
-  )
-  found.querySelector('div')!.replaceChildren(answer.looser.length > 0 ? looser : hits)
+  status.textContent = summaryOf(answer)
+  const entries = answer.hits.slice(0, MAX_RESULTS).map(entry)
+  found.querySelector('div')!.replaceChildren(html('ul', { class: answer.isFound ? 'hits' : 'similar' }, ...entries))
 }
 
 function entry(match: Match): HTMLElement {
