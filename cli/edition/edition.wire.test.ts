@@ -49,7 +49,7 @@ it('keeps its lab and stays without recipes in a new version, also in a lab.yaml
 
 describe('a kit for a class with lab 3', () => {
   it('shows the first part to write', async () => {
-    expect(await run('lab')).toContain('the scheduler: npm run lab 3')
+    expect(await run('lab')).toMatch(/Lab 3 · Scheduler +npm run lab 3/)
     await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('backoffMs') })
   })
 
@@ -92,7 +92,7 @@ describe('a kit for a class with lab 3', () => {
     for (const line of ['const mine = 1', 'const isNew = 2']) expect(read(queue)).toContain(line)
     expect([read(own), read(page), read(`${page}.mine`)]).toEqual(['// My test\n', 'New text\n', 'My notes\n'])
     expect(read(changed)).toContain('# My remark')
-    expect(await run('lab')).toContain('the scheduler: npm run lab 3')
+    expect(await run('lab')).toMatch(/Lab 3 · Scheduler +npm run lab 3/)
     const unpacked = join(folder, '.lab', 'New edition')
     writeFiles(unpacked, next.set(page, 'Newer text\n').set('docs/.DS_Store', ''))
     await run('update', unpacked)
