@@ -1,4 +1,4 @@
-/** A checkout has the folders `cli`, `tests`, `authoring` and `extras`. A student may have folders of these names, too. */
+/** A checkout has the folders `cli`, `tests`, `authoring` and `extras`. A student may use these names, too. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * The file in which a tutorial records a student's work: see `add-ons/tutorial.ts`. Students can write anything into it,
- * so it never gives points.
+ * The file in which a tutorial records a student's work: see `add-ons/tutorial.ts`. Students can write anything into
+ * it, so it never gives points.
  */
 import { lstatSync } from 'node:fs'
 import { join } from 'node:path'

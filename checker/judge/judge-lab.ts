@@ -1,8 +1,8 @@
 /**
  * The program that judges: `judge-lab.ts steps 3 20000 docker 3.2 3.4` judges these steps of lab 3, and writes one line of JSON for each to
  * file descriptor 3 as soon as it is known. The second number is how many milliseconds the code may take for an answer. With `parts` in
- * the place of `steps`, it finds the right parts of steps that it has judged before. `--tutorial FILE` names the bundle of a
- * `TutorialJudge`.
+ * the place of `steps`, it finds the right parts of steps that it has judged before.
+ * `--tutorial FILE` names the bundle of a `TutorialJudge`.
  *
  * Of a lab that is judged over RPC, it never loads a submitted file: the tests get modules that ask a sandbox.
  */

@@ -47,7 +47,7 @@ const MAX_FUNCTIONS = 4
 /** Releases and tutorials repeat most of our files. The students' files are too many to cache. */
 const shapesOfOurFile = memoize(shapesOf, Number.POSITIVE_INFINITY)
 
-/** Searches each lab in which somebody has code, and returns the most alike first. Rejects when the signal aborts it. */
+/** Searches each lab in which somebody has code. The most alike come first. Rejects when the signal aborts it. */
 export async function findPairs(
   labs: readonly Lab[],
   authors: readonly Author[],

@@ -1,4 +1,4 @@
-/** Finds the hand-ins of incidents in the folder of one student, as the checker's `find-code.ts` finds the code of labs. */
+/** Finds the hand-ins of incidents in the folder of one student, as the checker's intake finds the code of labs. */
 import { lstatSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { type HandIn, parseHandIn } from '#incidents/hand-in.ts'

@@ -46,7 +46,7 @@ it('passes the moves of a repair, and refuses a move that no player can make', a
 })
 
 it('keeps a hand-in of release e8ec336a solved that binds cluster-admin, and refuses its moves under the rules 2', async () => {
-  const text = readFileSync(`${root}/kit/incidents/hand-in-e8ec336a.fixture.json`, 'utf8')
+  const text = readFileSync(`${root}/extras/incidents/hand-in-e8ec336a.fixture.json`, 'utf8')
   const handIn = parseHandIn(JSON.parse(text))
   const incident = INCIDENTS.find(({ id }) => id === handIn.incident)!
   expect(await grade(incident, handIn)).toEqual({

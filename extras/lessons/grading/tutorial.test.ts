@@ -1,4 +1,4 @@
-/** What the checker tells about lessons: the highest one that passes, the records, partial credit and the class page. */
+/** What the checker tells about lessons: the highest one, the records, partial credit and the class page. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
