@@ -12,7 +12,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundle, REQUIRE } from '#loading/bundle.mjs'
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { sample } from '#testing/sampling.ts'
@@ -33,7 +32,7 @@ const folder = mkdtempSync(join(tmpdir(), 'incidents-'))
 let worker: Worker
 
 beforeAll(async () => {
-  const stdin = { contents: PROGRAM, resolveDir: repositoryRoot }
+  const stdin = { contents: PROGRAM, resolveDir: import.meta.dirname }
   const { text } = await bundle({ runsIn: 'node', stdin, plugins: [embedSchemas], banner: { js: REQUIRE } })
   writeFileSync(join(folder, 'causes.mjs'), text)
   worker = new Worker(join(folder, 'causes.mjs'), { execArgv: [] })

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { app } from '#shop/app.ts'
-import { check, replay } from './check.ts'
+import { check, judge, replay } from './check.ts'
 import { debriefText } from './debrief.ts'
 import { type HandIn, parseHandIn } from './hand-in.ts'
 import type { Incident } from './incident.ts'
@@ -185,14 +185,18 @@ describe.each(INCIDENTS.filter(({ kind }) => kind === 'workload' || kind === 'cl
 
 describe.each([
   ['df213787', 'deletes a pod by its name'],
-  ['2ad227ea', 'needs the legacy kubelet, for a deleted ConfigMap or for failing probes'],
+  ['2ad227ea', 'has a deleted ConfigMap or failing probes'],
 ])('a save of release %s that %s', (release) => {
   const text = readFileSync(new URL(`saves-${release}.fixture.json`, import.meta.url), 'utf8')
-  const saves: (HandIn & { readonly pods: readonly string[] })[] = JSON.parse(text)
+  const saves: (HandIn & { readonly solved: boolean })[] = JSON.parse(text)
 
-  it.each(saves)('has the same pods and nodes in $incident $seed', async ({ incident, seed, moves, pods }) => {
-    const { cluster } = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules: 2 })
-    const describePod = ({ metadata, spec, status }: Pod) => `${metadata?.name} ${spec?.nodeName} ${status?.phase}`
-    expect(cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)
+  it.each(saves)('keeps its moves and its verdict in $incident $seed', async ({ incident, seed, moves, solved }) => {
+    const run = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules: 2 })
+    expect(run.moves).toEqual(moves)
+    const deletesPod = moves.some(
+      (move) => move.type === 'request' && move.method === 'DELETE' && /pods/.test(move.path),
+    )
+    expect(/You delete pods/.test(debriefText(run))).toBe(deletesPod)
+    expect(await judge(run)).toMatchObject({ solved })
   })
 })

@@ -51,7 +51,7 @@ export async function replay(incident: Incident, seed: number, moves: unknown, o
   for (const [at, move] of moves.entries()) {
     if (!isPlayersMove(move, run)) throw new Unsolved(`Move ${at + 1} is none that a player can make.`)
     if (cluster.elapsedMs + (move.type === 'wait' ? move.ms : 0) > endMs) throw tooLong(`${MAX_HOURS} simulated hours`)
-    await (move.type === 'wait' ? cluster.runUntil(hasTooManyWrites, move.ms) : cluster.play(move))
+    await (move.type === 'wait' ? cluster.runUntil(hasTooManyWrites, move.ms) : cluster.replay(move))
     if (hasTooManyWrites()) throw tooLong(`${MAX_WRITES} writes`)
   }
   return run

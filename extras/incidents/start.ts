@@ -1,7 +1,7 @@
 /**
  * Starts an incident on a simulated cluster of its own.
  *
- * Guarantee: the incident, the seed, the version of the rules and the player's moves decide the whole run.
+ * Guarantee: the incident, the seed and the player's moves decide the whole run. The rules decide only its verdict.
  */
 import type { CoreEvent } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -13,7 +13,6 @@ import type { Fault, Move } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { seededRandom } from '#simulation/seeded-entropy.ts'
 import { createTerminal, type Terminal, type TerminalOptions } from '#simulation/terminal/terminal.ts'
-import { earlierCluster } from './earlier-rules.ts'
 import { RULES } from './hand-in.ts'
 import type { Incident, IncidentScenario, IncidentStage } from './incident.ts'
 import { Timeline } from './timeline.ts'
@@ -53,10 +52,9 @@ export async function start(incident: Incident, seed: number, options: RunOption
 export async function prepare(incident: Incident, seed: number, options: RunOptions = {}): Promise<Run> {
   const { cause, scenario } = scenarioOf(incident, seed)
   const { rules = RULES, ...chosen } = options
-  const earlier = rules < 3 ? earlierCluster(incident) : {}
-  const components = { ...earlier.components, ...scenario.cluster?.components, ...chosen.components }
+  const components = { ...scenario.cluster?.components, ...chosen.components }
   const containerShell = createContainerShell(() => cluster)
-  const allOptions = { ...DEFAULTS, ...earlier, ...scenario.cluster, ...chosen, components, containerShell, seed }
+  const allOptions = { ...DEFAULTS, ...scenario.cluster, ...chosen, components, containerShell, seed }
   const cluster: SimulatedCluster = await createCluster(allOptions)
   return new Run(incident, cause, scenario, cluster, rules)
 }

@@ -53,6 +53,8 @@ export interface ApiServerOptions {
   readonly watchHistory?: number | undefined
   readonly process: Process
   readonly entropy: Entropy
+  /** For the uids and generated names of new objects, and for the addresses of Services. */
+  readonly entropyFor: (subject: string) => Entropy
   readonly store: KeyValueStore
   readonly journal: Recorder
   /** Throws if the node's kubelet cannot be reached. */
@@ -81,7 +83,7 @@ export function builtInKinds(): readonly KindRow[] {
 
 /** Resolves when the first roles and namespaces exist. */
 export async function startApiServer(options: ApiServerOptions): Promise<ApiServer> {
-  const { process, entropy, reach } = options
+  const { process, entropy, entropyFor, reach } = options
   const { clock, log } = process
   const store = connectionOf(options)
   const extensions = [...EXTENSIONS, usage(async ({ address }) => reach(address).metrics())]
@@ -89,6 +91,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   const context = createContext(store, {
     clock,
     entropy,
+    entropyFor,
     log,
     extensions,
     accountTokens,

@@ -32,6 +32,7 @@ import { copy, type Link } from './network.ts'
 import { type ClusterOptions, ClusterWiring } from './parts.ts'
 import { Process } from './process.ts'
 import type { Refusal } from './refusals.ts'
+import { StandIns } from './stand-ins.ts'
 
 /** For a start, and for the answer to a request. */
 const TIMEOUT_MS = 30_000
@@ -73,6 +74,7 @@ export class SimulatedCluster {
   readonly send: Fetch
   readonly #wiring: ClusterWiring
   readonly #faults: Faults
+  readonly #standIns: StandIns
   readonly #user: { readonly link: Link; readonly process: Process }
   readonly #moves: Move[] = []
   readonly #faultListeners: ((fault: Fault) => void)[] = []
@@ -84,6 +86,7 @@ export class SimulatedCluster {
     const link = wiring.linkFor('user', IDENTITIES.admin, true)
     this.#wiring = wiring
     this.#faults = new Faults(wiring)
+    this.#standIns = new StandIns(wiring.journal)
     this.#user = { link, process }
     this.seed = wiring.seed
     this.clock = process.clock
@@ -211,18 +214,20 @@ export class SimulatedCluster {
   play(given: Move): Promise<MoveResult> {
     const move = copy(given)
     if (move.type === 'wait') return this.run(move.ms).then(() => undefined)
-    return this.#inTurn(async () => {
-      if (move.type === 'request') {
-        this.#moves.push(move)
-        return this.#request(move)
-      }
-      const begin = this.#faults.prepare(move)
-      this.#moves.push(move)
-      for (const listener of this.#faultListeners) listener(move)
-      await begin()
-      await this.#wiring.loop.run(0)
-      return undefined
+    return this.#inTurn(() => {
+      const isLiteral = move.type === 'request' && this.#standIns.wouldChange(move)
+      return this.#carryOut(move, isLiteral ? { ...move, isLiteral } : move)
     })
+  }
+
+  /**
+   * Plays a stored move, which may come from another version of the components. What it names may get a stand-in, as
+   * `stand-ins.ts` explains. It is recorded as it was given.
+   */
+  replay(given: Move): Promise<MoveResult> {
+    const move = copy(given)
+    if (move.type === 'wait') return this.play(move)
+    return this.#inTurn(() => this.#carryOut(this.#standIns.translate(move), move))
   }
 
   async run(ms: number): Promise<void> {
@@ -279,6 +284,19 @@ export class SimulatedCluster {
     const result = this.#last.then(play)
     this.#last = result.catch(() => {})
     return result
+  }
+
+  async #carryOut(move: Request | Fault, recorded: Move): Promise<MoveResult> {
+    if (move.type === 'request') {
+      this.#moves.push(recorded)
+      return this.#request(move)
+    }
+    const begin = this.#faults.prepare(move)
+    this.#moves.push(recorded)
+    for (const listener of this.#faultListeners) listener(move)
+    await begin()
+    await this.#wiring.loop.run(0)
+    return undefined
   }
 
   async #request(call: ApiCall): Promise<Response> {

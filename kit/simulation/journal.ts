@@ -112,7 +112,7 @@ export class Recorder implements Journal {
   }
 
   /** By "namespace/name", or by name alone. */
-  objectsOf({ group, plural }: Resource): ReadonlyMap<string, Stored<ApiObject>> {
+  objectsOf({ group, plural }: Pick<Resource, 'group' | 'plural'>): ReadonlyMap<string, Stored<ApiObject>> {
     const name = `${group}/${plural}`
     return this.#stored.get(this.#places.get(name) ?? name) ?? new Map()
   }

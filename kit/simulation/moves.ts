@@ -24,6 +24,8 @@ export interface Request {
   readonly accept?: string | undefined
   /** As `kubectl --as` */
   readonly impersonate?: Impersonation | undefined
+  /** The cluster sets it in a write that names an unknown pod or an old revision, so that a replay sends it unchanged. */
+  readonly isLiteral?: boolean
 }
 
 export type Fault =

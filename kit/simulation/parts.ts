@@ -39,7 +39,7 @@ import {
   startSchedulerWithoutSpreading,
 } from './programs.ts'
 import { Refusals } from './refusals.ts'
-import { seededEntropy, seededRandom } from './seeded-entropy.ts'
+import { seededEntropy, seededEntropyBySubject, seededRandom } from './seeded-entropy.ts'
 import { startSmallApiServer } from './small/api-server.ts'
 import { SmallEtcd } from './small/etcd.ts'
 import { SMALL_CODE, type SmallCode, smallPrograms } from './small/programs.ts'
@@ -65,11 +65,7 @@ export interface ClusterOptions {
    * cluster. Default: true.
    */
   readonly leaderElection?: boolean
-  /**
-   * Whether the scheduler spreads the pods of a workload that has no constraints of its own. Moves that were recorded
-   * without it need the same choice, because it also changes the generated names. For the same reason, the scheduler
-   * then also `ignoresStartTimes`. Default: true.
-   */
+  /** Whether the scheduler spreads the pods of a workload that has no constraints of its own. Default: true. */
   readonly spreadsByDefault?: boolean
   /** At least so many of the newest writes are kept. Default: all. */
   readonly journalLimit?: number
@@ -120,6 +116,8 @@ export class ClusterWiring {
   readonly seed: number
   readonly #options: ClusterOptions
   readonly #smallCode: SmallCode
+  /** Its counts outlive a crash of the API server, so that no uid is given twice. */
+  readonly #entropyFor: (subject: string) => Entropy
   #isRecording = false
 
   constructor(options: ClusterOptions) {
@@ -134,6 +132,7 @@ export class ClusterWiring {
     }
     this.#options = options
     this.seed = seed
+    this.#entropyFor = seededEntropyBySubject(seed)
     this.journal = new Recorder(this.loop, builtInKinds(), journalLimit)
     this.#smallCode = { ...SMALL_CODE, ...definedOnly(options.smallCode ?? {}) }
     const { startMember } = this.#smallCode
@@ -226,7 +225,8 @@ export class ClusterWiring {
 
   async #startApiServer(process: Process, entropy: Entropy): Promise<void> {
     const { etcd, journal } = this
-    const options = { process, entropy, journal, reach: (address: string) => this.#reach(address) }
+    const reach = (address: string) => this.#reach(address)
+    const options = { process, entropy, entropyFor: this.#entropyFor, journal, reach }
     process.onEnd(() => {
       this.server = undefined
     })

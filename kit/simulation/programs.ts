@@ -42,19 +42,18 @@ const KUBELET_PORT = 10_250
 /** Each start is a new candidate. */
 const candidate = (context: ComponentContext) => ({ ...context, identity: `${context.name}_${context.entropy.uuid()}` })
 
-function schedulerWith(profile: Profile, { ignoresStartTimes = false } = {}): StartComponent {
+function schedulerWith(profile: Profile): StartComponent {
   return (context) => {
-    const lead = () =>
-      startScheduler({ ...context, profiles: [profile], ignoresStartTimes, random: context.entropy.random })
+    const lead = () => startScheduler({ ...context, profiles: [profile], random: context.entropy.random })
     return context.leaderElect ? runAsLeader({ ...candidate(context), component: 'kube-scheduler', lead }) : lead()
   }
 }
 
-/** The scheduler with which earlier games of incidents and the oldest links were recorded. */
-export const startSchedulerWithoutSpreading: StartComponent = schedulerWith(
-  { ...DEFAULT_PROFILE, args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } } },
-  { ignoresStartTimes: true },
-)
+/** The scheduler of a cluster whose option `spreadsByDefault` is off. */
+export const startSchedulerWithoutSpreading: StartComponent = schedulerWith({
+  ...DEFAULT_PROFILE,
+  args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } },
+})
 
 export const CLIENT_PROGRAMS: Readonly<
   Record<Exclude<Program, 'etcd' | 'kube-apiserver' | 'cluster-dns' | 'container-runtime'>, StartComponent>
@@ -94,8 +93,6 @@ export function kubeletOptions({ client, clock, log, node }: ComponentContext): 
     host,
     dns: { address: CLUSTER_DNS_IP, domain: CLUSTER_DOMAIN },
     rootDir: '/kubelet',
-    // Saved runs name their pods, and generated names depend on the order of all requests. Watches would change it.
-    changeDetection: 'Get',
     advertisedPort: KUBELET_PORT,
   }
 }

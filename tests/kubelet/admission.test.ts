@@ -81,13 +81,13 @@ describe('whether a pod fits', () => {
   })
 })
 
-const bigKubelet: StartComponent = (context) => startKubelet({ ...kubeletOptions(context), admitsPods: true })
+const bigKubelet: StartComponent = (context) => startKubelet(kubeletOptions(context))
 
 const smallKubelet: StartComponent = async (context) => {
   const { name, nodeIp: ip, podCidr, runtime: cri } = context.node!
   const stopping = new AbortController()
   const allocatable = { cpu: '4', memory: '8Gi', pods: '110' }
-  const host = { name, ip, podCidr, cri, allocatable, admitsPods: true }
+  const host = { name, ip, podCidr, cri, allocatable }
   void kubeletInCluster(runKubelet, { ...context, signal: stopping.signal }, host)
   return { stop: async () => stopping.abort() }
 }

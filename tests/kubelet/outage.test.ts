@@ -6,7 +6,6 @@ import { StatusError } from '#kit/api/status-error.ts'
 import { type ApiClient, ConnectionError } from '#kit/contracts/api-client.ts'
 import { type Clock, pause } from '#kit/contracts/clock.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
-import type { ChangeDetection } from '#kubelet/given/volumes/pod-data.ts'
 import { volumeFiles } from '#kubelet/given/volumes/volume-files.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import { type ComponentContext, kubeletOptions } from '#simulation/programs.ts'
@@ -66,7 +65,7 @@ const SPEC: Pod['spec'] = {
 }
 
 /** A cluster in which the pod runs. The outage spares the kubelet's heartbeats, so that the pod is not evicted. */
-async function runPod(changeDetection: ChangeDetection = 'Watch') {
+async function runPod() {
   const environments: unknown[] = []
   const writtenTokens = new Set<string>()
   const secretWatches: AbortSignal[] = []
@@ -90,7 +89,6 @@ async function runPod(changeDetection: ChangeDetection = 'Watch') {
     }
     return startKubelet({
       ...options,
-      changeDetection,
       client: failing,
       runtime: {
         ...runtime,
@@ -155,12 +153,6 @@ describe.each(Object.entries(OUTAGES))('while the API server %s, a container res
     await begin(outage)
     await expectRestart()
   })
-})
-
-it('a kubelet without watches restarts the container when its requests have failed', async () => {
-  const { begin, expectRestart } = await runPod('Get')
-  await begin(OUTAGES.refuses)
-  await expectRestart()
 })
 
 it.each([

@@ -19,7 +19,7 @@ const FAILS = { exec: { command: ['false'] }, failureThreshold: 1 }
 const HANGS = { exec: { command: ['sleep', '100'] }, timeoutSeconds: 2, failureThreshold: 3 }
 
 /** The seconds from each start of the container to the next. The pod's grace period is 9 seconds. */
-async function secondsBetweenStarts(probes: Partial<Container>, count: number, isLegacy: boolean): Promise<number[]> {
+async function secondsBetweenStarts(probes: Partial<Container>, count: number): Promise<number[]> {
   const startsMs: number[] = []
   await inSimulatedTime(async (world) => {
     const { clock, entropy, log } = world
@@ -27,7 +27,7 @@ async function secondsBetweenStarts(probes: Partial<Container>, count: number, i
     const client = api.client()
     const runtime = createFakeRuntime({ clock, entropy, images: [IGNORES_SIGTERM.image] })
     const host = hostWithoutDisk({ cpus: 4, memoryBytes: 2 ** 33 })
-    await startKubelet({ ...NODE, client, runtime, clock, log, host, isLegacy })
+    await startKubelet({ ...NODE, client, runtime, clock, log, host })
     await client.create<Pod>(resources.pods, {
       metadata: { namespace: 'default', name: 'web' },
       spec: {
@@ -53,7 +53,6 @@ it.each([
     what: 'a liveness probe has its own grace period',
     probes: { livenessProbe: { ...FAILS, terminationGracePeriodSeconds: 2 } },
     upstream: [2],
-    legacy: [9],
   },
   {
     what: 'the grace period is that of the probe that has failed',
@@ -62,29 +61,24 @@ it.each([
       livenessProbe: { ...FAILS, terminationGracePeriodSeconds: 2 },
     },
     upstream: [4],
-    legacy: [9],
   },
   {
     what: 'the first two restarts are immediate',
     probes: { livenessProbe: FAILS },
     upstream: [9, 9, 9 + 10],
-    legacy: [9, 9 + 10, 9 + 20],
   },
   {
     what: 'a restart waits only if the last end was less than its delay ago',
     probes: { livenessProbe: { ...FAILS, initialDelaySeconds: 6 } },
     upstream: [15, 15, 15, 15 + 20],
-    legacy: [15, 15 + 10],
   },
   {
     what: 'a timeout is part of the period',
     probes: { livenessProbe: { ...HANGS, periodSeconds: 2 } },
     upstream: [6 + 9],
-    legacy: [10 + 9],
   },
-])('$what', async ({ probes, upstream, legacy }) => {
-  expect(await secondsBetweenStarts(probes, upstream.length, false)).toEqual(upstream)
-  expect(await secondsBetweenStarts(probes, legacy.length, true), 'in incidents').toEqual(legacy)
+])('$what', async ({ probes, upstream }) => {
+  expect(await secondsBetweenStarts(probes, upstream.length)).toEqual(upstream)
 })
 
 it('a container that is killed after an hour is judged by that run, which resets its delay', () => {

@@ -2,10 +2,8 @@
 import { expect, it } from 'vitest'
 import type { EndpointSlice, Event, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { startKubelet } from '#kubelet/given/kubelet.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
-import { type ComponentContext, kubeletOptions } from '#simulation/programs.ts'
 import { MERGE, waitFor } from '../partial-cluster.ts'
 
 const WEB = { namespace: 'default', name: 'web' }
@@ -19,15 +17,13 @@ const CONTAINER = {
   lifecycle: { preStop: { sleep: { seconds: 20 } } },
 }
 
-async function runServer({ isLegacy = false, readinessThreshold = 3 } = {}) {
+async function runServer({ readinessThreshold = 3 } = {}) {
   const reply = { status: 200, body: '' }
   const server: PretendImage = ({ listen }) => listen(80, () => reply)
-  const kubelet = (context: ComponentContext) => startKubelet({ ...kubeletOptions(context), isLegacy })
   const cluster = await createCluster({
     nodes: 1,
     leaderElection: false,
     images: { 'server:1': server },
-    components: { kubelet },
   })
   const labels = { app: 'web' }
   await cluster.client.create(resources.services, { metadata: WEB, spec: { selector: labels, ports: [{ port: 80 }] } })
@@ -77,21 +73,4 @@ it.each([3, 6])('a container that is slow to restart is unready after %i failure
   reply.status = 200
   await cluster.run(20_000)
   expect([endpoint()?.ready, restarts()]).toEqual([true, 1])
-})
-
-it('the kubelet of incidents does not probe a deleted pod, so saved moves replay as before', async () => {
-  const { cluster, reply, endpoint, failures } = await runServer({ isLegacy: true })
-  await cluster.client.delete(resources.pods, WEB)
-  await cluster.run(1_000)
-  reply.status = 503
-  await cluster.run(5_000)
-  expect(endpoint()?.serving).toBe(true)
-  expect(await failures()).toEqual(new Set())
-})
-
-it('the kubelet of incidents leaves a container ready while it is stopped for a restart', async () => {
-  const { cluster, reply, endpoint } = await runServer({ isLegacy: true, readinessThreshold: 6 })
-  reply.status = 503
-  await cluster.run(10_000)
-  expect(endpoint()?.ready).toBe(true)
 })

@@ -1,16 +1,15 @@
 /**
- * Games that were played on release c2d25fa0, under the rules 2, keep their pods and their verdicts.
+ * Games that were played on earlier releases keep their moves and their verdicts, with today's components.
  *
- * The fixture has a repair for each cause of each incident, and a wrong repair for each incident. A repair of a
- * component holds that release's whole solution of the lab, which comes from the repository's history.
+ * The fixture of c2d25fa0 has a repair for each cause of each incident, and a wrong repair for each incident. A repair of
+ * a component holds that release's whole solution of the lab, which comes from the repository's history. The games of
+ * d33c09c1 name pods, revisions and uids, and most were played with the real kubectl.
  *
  * @module-tag slow
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Pod } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
@@ -26,20 +25,27 @@ import { scenarioOf, seedFor } from '../start.ts'
 interface Game extends HandIn {
   readonly cause: string
   readonly solved: boolean
-  /** After the last move: the name, the node and the phase of each pod. */
-  readonly pods: readonly string[]
+  /** What is special about its moves. */
+  readonly what?: string
 }
 
 const RELEASE = 'c2d25fa0'
 const RULES_OF_RELEASE = 2
 const TIMEOUT_MS = 120_000 * timeoutFactor
 
-const fixture = readFileSync(new URL(`incident-games-${RELEASE}.fixture.jsonl`, import.meta.url), 'utf8')
-const games = fixture
-  .trim()
-  .split('\n')
-  .map((line): Game => JSON.parse(line))
-const describePod = ({ metadata, spec, status }: Pod) => `${metadata?.name} ${spec?.nodeName} ${status?.phase}`
+function gamesOf(release: string): Game[] {
+  const fixture = readFileSync(new URL(`incident-games-${release}.fixture.jsonl`, import.meta.url), 'utf8')
+  const lines = fixture.trim().split('\n')
+  return lines.map((line) => JSON.parse(line))
+}
+
+async function expectSameVerdict({ incident, seed, moves, rules = RULES_OF_RELEASE, solved }: Game): Promise<void> {
+  const run = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules })
+  expect(run.moves).toEqual(moves)
+  expect(await judge(run)).toMatchObject({ solved })
+}
+
+const games = gamesOf(RELEASE)
 const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
 
 /** @param lab a folder such as "03-scheduler" */
@@ -53,15 +59,13 @@ describe.each(INCIDENTS.filter((incident) => !needsCode(incident)))('a saved gam
   const own = games.filter((game) => game.incident === incident.id)
 
   it.each(sample(own, { of: 'games', first: 1 }, ({ cause }) => `${incident.id} ${cause}`))(
-    'keeps its pods and its verdict: $cause, solved: $solved',
+    'keeps its verdict: $cause, solved: $solved',
     { timeout: TIMEOUT_MS },
-    async ({ seed, moves, pods, solved }) => {
-      const run = await replay(incident, seed, moves, { rules: RULES_OF_RELEASE })
-      expect(run.cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)
-      expect(await judge(run)).toMatchObject({ solved })
-    },
+    expectSameVerdict,
   )
 })
+
+it.each(gamesOf('d33c09c1'))('a game of $incident keeps its verdict: $what', { timeout: TIMEOUT_MS }, expectSameVerdict)
 
 describe('a repair with whole files of that release', () => {
   const causes = INCIDENTS.filter(needsCode).flatMap((incident) =>

@@ -60,6 +60,7 @@ const FIELDS: Readonly<Record<Move['type'], Fields>> = {
     contentType: optional(text),
     accept: optional(text),
     impersonate: optional(has({ user: text, uid: optional(text), groups: texts, extra: recordOf(texts) })),
+    isLiteral: optional(boolean),
   },
   crash: { component: text, afterWrites: optional(whole), downMs: ms },
   stop: { component: text },

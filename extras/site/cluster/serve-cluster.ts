@@ -34,15 +34,6 @@ const OTHER_STATE = {
   title: 'This is not the state that was shared',
   text: 'The link was made with other code, or with another version of this site. Its moves were played all the same.',
 }
-/** The names of field managers have changed since the first version, so the digests of its links never match. */
-const FIRST_VERSION = {
-  title: 'This link was made by an earlier version of this site',
-  text: 'Its moves were played with the scheduler settings of that version. Details may differ from what was shared.',
-}
-const FIRST_VERSION_SMALL = {
-  ...FIRST_VERSION,
-  text: 'The small components have changed since. Its moves were played all the same, but pods may be on other nodes.',
-}
 
 /** Where a replay ends, and how fast time runs afterwards. */
 interface ReplayEnd {
@@ -97,7 +88,7 @@ export async function serveCluster(
     try {
       if (played) await session.replay(untilMs, (replayedMs) => say({ replayedMs }), moveCount)
       else if (opening) await open(cluster, manifests[opening]!)
-      if (played?.digest && played.digest !== cluster.journal.digest) player.notice = whyStateDiffers(played)
+      if (played?.digest && played.digest !== cluster.journal.digest) player.notice = OTHER_STATE
     } catch (error) {
       player.notice = {
         title: played ? 'The replay has ended early' : `${opening} was not applied`,
@@ -217,23 +208,13 @@ export async function serveCluster(
   await ready
 }
 
-export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry' | 'moment'>): PageScenario {
-  const { nodes, small, hasRegistry, moment } = options
-  const spreadsByDefault = !moment || !isOfFirstVersion(moment)
-  const settings: ClusterOptions = { nodes, small, spreadsByDefault, etcd: 'raft', ...LIMITS }
+export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry'>): PageScenario {
+  const { nodes, small, hasRegistry } = options
+  const settings: ClusterOptions = { nodes, small, etcd: 'raft', ...LIMITS }
   return {
     hasRegistry,
     create: (seed) => createCluster({ ...settings, ...(hasRegistry && REGISTRY), seed }),
   }
-}
-
-function isOfFirstVersion({ hasRegistry }: Moment): boolean {
-  return !hasRegistry
-}
-
-function whyStateDiffers(moment: Moment): Problem {
-  if (!isOfFirstVersion(moment)) return OTHER_STATE
-  return moment.small ? FIRST_VERSION_SMALL : FIRST_VERSION
 }
 
 async function open(cluster: SimulatedCluster, manifest: string): Promise<void> {

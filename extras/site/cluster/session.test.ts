@@ -153,7 +153,7 @@ describe('the playground', () => {
       { type: 'wait', ms: 2_000 },
     ]
     const moment = parseMoment(JSON.stringify({ seed: 1, moves }))
-    const session = await Session.start(plainScenario({ moment }), moment, false)
+    const session = await Session.start(plainScenario({}), moment, false)
     await session.replay(Number.POSITIVE_INFINITY, () => {})
     expect(describeOverview(session.state).pods).toMatchObject([{ status: 'Running' }])
   })

@@ -170,7 +170,7 @@ export class Session {
     if (next && next.type !== 'wait') {
       this.#future.shift()
       this.#knownMoves++
-      await cluster.play(next)
+      await cluster.replay(next)
     } else {
       const beganMs = cluster.elapsedMs
       const mustStop = () => {

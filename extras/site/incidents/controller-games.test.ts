@@ -24,7 +24,7 @@ it.each(handIns)('a hand-in still solves $incident', { timeout: 120_000 }, async
 
 it('a link to the playground still ends with five replicas and one completed Job', async () => {
   const moment = await momentIn(link)
-  const session = await Session.start(plainScenario({ moment }), moment, false)
+  const session = await Session.start(plainScenario({}), moment, false)
   await session.replay(Number.POSITIVE_INFINITY, () => {})
   expect(session.cluster.get<Deployment>(resources.deployments, 'busy')?.status?.readyReplicas).toBe(5)
   expect(session.cluster.list(resources.jobs)).toMatchObject([{ status: { succeeded: 1 } }])

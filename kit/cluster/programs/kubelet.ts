@@ -55,7 +55,6 @@ export const start: StartProgram = async (argv) => {
     asRoot: hasNodeContainer(flags) && process.getuid?.() !== 0 ? runInNodeOf(flags) : undefined,
     engineFiles: hostVolume ? engineFiles(createDockerClient(), flags.clusterName, hostVolume) : undefined,
     maxPods: countOf('--max-pods', flags.maxPods),
-    admitsPods: true,
     podManifestPath: flags.podManifestPath,
     // Loaded with the first manifest: most kubelets have none.
     checkStaticPod: async (pod) => (await import('./check-static-pod.ts')).checkStaticPod(pod),

@@ -86,7 +86,7 @@ export const start: StartProgram = async (argv) => {
     // ports.
     const client = isFake ? withKubeletPort(context.client, port) : context.client
     const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri) }
-    return kubeletInCluster(runKubelet, { ...context, client }, { ...host, admitsPods: true, remembersRuns: true })
+    return kubeletInCluster(runKubelet, { ...context, client }, { ...host, remembersRuns: true })
   })
 }
 

@@ -30,6 +30,8 @@ export interface ContextOptions {
   readonly clock: Clock
   /** For uids, generated names and addresses. */
   readonly entropy?: Entropy | undefined
+  /** See `ApiContext`. Default: `entropy`, for every subject. */
+  readonly entropyFor?: ApiContext['entropyFor'] | undefined
   readonly log: Log
   readonly serviceClusterIpRange: string
   /** Without it there are no service account tokens. */
@@ -60,7 +62,8 @@ export function createContext(store: KeyValueStore, options: ContextOptions): Ap
   const objects = new ObjectStore(store)
   const kinds = new ServedKinds(withKindsOf(extensions))
   const caches = new KindCaches(kinds.builtIn, { store, clock, log, maxChanges: options.watchHistory })
-  const { random, uuid: newUid } = options.entropy ?? systemEntropy
+  const { entropy = systemEntropy, entropyFor = () => entropy } = options
+  const { random, uuid: newUid } = entropy
   const policy = createPolicyView(caches, options.firstRoles)
   const disabledPlugins = options.disabledAdmissionPlugins ?? []
   const parts = { objects, caches, kinds, policy, clock, random, disabledPlugins }
@@ -72,7 +75,7 @@ export function createContext(store: KeyValueStore, options: ContextOptions): Ap
     objects,
     caches,
     leases: new TtlLeases(store, clock),
-    addresses: new ServiceAddresses(objects, serviceClusterIpRange, random),
+    addresses: new ServiceAddresses(objects, serviceClusterIpRange, entropyFor('the addresses of Services').random),
     clock,
     decode: decodeObject,
     cluster,
@@ -86,7 +89,7 @@ export function createContext(store: KeyValueStore, options: ContextOptions): Ap
       clock,
     }),
     accountTokens: accountTokens && createAccountTokens(accountTokens, { objects, caches, clock, newUid }),
-    newUid,
+    entropyFor,
     random,
     isRunning: options.isRunning,
   }

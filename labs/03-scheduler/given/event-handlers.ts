@@ -35,8 +35,6 @@ export interface EventHandlerOptions {
   readonly events: EventRecorder
   readonly moves: QueueMoves
   readonly profiles: readonly Profile[]
-  /** As in `SchedulerOptions`. */
-  readonly ignoresStartTimes: boolean
   /** Wakes the scheduling loop. */
   wake(): void
 }
@@ -110,13 +108,13 @@ class PodHandlers {
   }
 
   update(pod: Stored<Pod>, previous?: Stored<Pod>): void {
-    const { cache, moves, ignoresStartTimes } = this.#options
+    const { cache, moves } = this.#options
     if (!pod.spec?.nodeName) this.#addToQueue(pod, previous)
     else if (!previous?.spec?.nodeName) this.#addToCache(pod)
     else if (podSchedulingProperties(pod) !== podSchedulingProperties(previous)) {
       cache.setPod(pod)
       moves.movePodsHelpedBy({ kind: 'Pod', before: previous, after: pod })
-    } else if (!ignoresStartTimes && pod.status?.startTime !== previous.status?.startTime) {
+    } else if (pod.status?.startTime !== previous.status?.startTime) {
       // Preemption must know how long each pod has run. This change helps no waiting pod, so none is woken.
       cache.setPod(pod)
     }

@@ -43,13 +43,11 @@ export interface SchedulerOptions {
   readonly profiles?: readonly Profile[]
   /** 0: depends on the size of the cluster. */
   readonly percentageOfNodesToScore?: number
-  /** Preemption does not learn when pods start. Saved incidents depend on the victims that it then picks. */
-  readonly ignoresStartTimes?: boolean
 }
 
 export async function startScheduler(options: SchedulerOptions): Promise<RunningComponent> {
   const { client, clock = systemClock, log = silentLog, profiles = [DEFAULT_PROFILE] } = options
-  const { random = systemEntropy.random, ignoresStartTimes = false } = options
+  const { random = systemEntropy.random } = options
   const api = { client, clock, log }
 
   // The scheduler's state.
@@ -62,7 +60,7 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   // Wake-ups of the loop.
   const loop = new SchedulingLoop(queue, clock, log)
   const moves = new QueueMoves({ queue, rejections, clock, wake: () => loop.wake() })
-  const watched = { ...api, queue, cache, nominations, rejections, events, moves, profiles, ignoresStartTimes }
+  const watched = { ...api, queue, cache, nominations, rejections, events, moves, profiles }
   const { nodes, pods, selectors } = watchNodesAndPods({ ...watched, wake: () => loop.wake() })
   const budgets = startListWatch<PodDisruptionBudget>({ ...api, resource: resources.podDisruptionBudgets })
   const volumes = watchVolumes({ ...api, changed: () => moves.movePodsWithClaims() })

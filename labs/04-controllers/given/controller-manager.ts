@@ -59,8 +59,6 @@ export interface ControllerManagerOptions extends CommonOptions {
   readonly signingSeconds?: number
   /** The ranges from which nodes get the addresses of their pods. Without them, nodes must bring their own. */
   readonly nodeRanges?: NodeRanges | undefined
-  /** By name: controllers that run in the place of ours. */
-  readonly replacements?: Starters | undefined
 }
 
 export async function startControllerManager(options: ControllerManagerOptions): Promise<RunningComponent> {
@@ -117,5 +115,5 @@ export async function startControllerManager(options: ControllerManagerOptions):
         startTokenSecretController(context, { sign: signToken, certificateAuthority: rootCertificateAuthority ?? '' }),
     }),
   }
-  return runControllers('kube-controller-manager', { ...starters, ...options.replacements }, options)
+  return runControllers('kube-controller-manager', starters, options)
 }

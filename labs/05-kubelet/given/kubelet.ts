@@ -35,7 +35,6 @@ import { PodWorkers } from './sync/pod-workers.ts'
 import { createSyncParts, type SyncParts } from './sync/sync-parts.ts'
 import type { ClusterDns } from './volumes/network-files.ts'
 import type { EngineFiles } from './volumes/node-files.ts'
-import type { ChangeDetection } from './volumes/pod-data.ts'
 import { type RunAsRoot, runHere } from './volumes/run-as-root.ts'
 
 export interface KubeletOptions {
@@ -58,18 +57,6 @@ export interface KubeletOptions {
   readonly checkStaticPod?: StaticPodsOptions['checkPod']
   /** The cluster's name server; without it, pods keep what the container runtime gives them. */
   readonly dns?: ClusterDns | undefined
-  /** How the kubelet learns that a ConfigMap or a Secret has changed. Default: `Watch`. */
-  readonly changeDetection?: ChangeDetection
-  /**
-   * Keeps the differences from upstream on which saved incidents depend. They concern probes and restarts, and the
-   * section "Pods" of `docs/compatibility.md` lists them. Default: false.
-   */
-  readonly isLegacy?: boolean | undefined
-  /**
-   * Refuses new pods that do not fit on the node. Default: false, because the saved runs of the simulated cluster depend
-   * on the order of all requests.
-   */
-  readonly admitsPods?: boolean | undefined
   /** When to evict pods: "memory.available" → "100Mi". Absent: never. */
   readonly evictionHard?: Thresholds | undefined
   /** When to delete images that no pod uses. Absent: never. */
@@ -139,9 +126,6 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
     asRoot,
     engineFiles: options.engineFiles,
     dns: options.dns,
-    changeDetection: options.changeDetection ?? 'Watch',
-    admitsPods: options.admitsPods,
-    isLegacy: options.isLegacy,
     clock,
     log,
   })

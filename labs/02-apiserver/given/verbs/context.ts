@@ -3,6 +3,7 @@ import type { ObjectStore } from '#apiserver/storage/object-store.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import type { ApiRequest, ApiResponse, RequestInfo, UserInfo } from '#kit/contracts/apiserver.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
+import type { Entropy } from '#kit/contracts/entropy.ts'
 import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import type { ClusterView } from '../admission/plugin.ts'
@@ -35,8 +36,11 @@ export interface ApiContext {
   readonly fields: FieldManager
   /** Absent when the server has no key to sign with. */
   readonly accountTokens?: AccountTokens | undefined
-  /** A new UUID. */
-  newUid(): string
+  /**
+   * Randomness for one subject, such as the uid and the name of a new object. In a simulated cluster, it does not depend
+   * on the requests for other subjects.
+   */
+  entropyFor(subject: string): Entropy
   /** In [0, 1). */
   random(): number
   /** Says whether a component runs that takes no Lease. Only a simulated cluster knows that. */

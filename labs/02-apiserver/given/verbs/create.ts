@@ -59,10 +59,12 @@ export async function createDraft(
   options: WriteOptions,
   entries?: readonly FieldsEntry[],
 ): Promise<Stored<ApiObject> | undefined> {
+  const nameOrPrefix = draft.metadata?.name || draft.metadata?.generateName
+  const entropy = context.entropyFor(`${row.resource.plural}/${namespace}/${nameOrPrefix}`)
   const facts = {
     now: toRfc3339(context.clock.now()),
-    uid: context.newUid(),
-    suffix: randomSuffix(context.random),
+    uid: entropy.uuid(),
+    suffix: randomSuffix(entropy.random),
   }
   const sent = draft.metadata?.managedFields
   matchNamespace(draft, { namespace })

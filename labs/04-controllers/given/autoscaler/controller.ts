@@ -22,7 +22,7 @@ const PERIOD_MS = 15_000
 /** The longest window that a behavior may have. */
 const REMEMBERED_MS = 3_600_000
 
-export function startAutoscalerController(context: ControllerContext, reconcile = reconcileAutoscaler): Controller {
+export function startAutoscalerController(context: ControllerContext): Controller {
   const { client, clock, informers } = context
   const autoscalers = informers.of('horizontalPodAutoscalers')
   const memory = new Map<string, { proposals: Proposal[]; events: ScaleEvent[] }>()
@@ -42,7 +42,7 @@ export function startAutoscalerController(context: ControllerContext, reconcile 
     const uids = target.pods.map(({ metadata }) => metadata.uid)
     selectedPods.set(key, new Set(uids))
     const selectedBy = [...selectedPods].filter(([, pods]) => uids.some((uid) => pods.has(uid))).map(([other]) => other)
-    const decision = reconcile({ autoscaler, ...known, ...target, selectedBy, nowMs })
+    const decision = reconcileAutoscaler({ autoscaler, ...known, ...target, selectedBy, nowMs })
     await executor.perform(decision.actions)
     const isRecent = ({ atMs }: { atMs: number }) => atMs > nowMs - REMEMBERED_MS
     memory.set(key, {

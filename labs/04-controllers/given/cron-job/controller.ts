@@ -3,13 +3,13 @@ import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { reconcileCronJob } from './reconcile.ts'
 
-export function startCronJobController(context: ControllerContext, reconcile = reconcileCronJob): Controller {
+export function startCronJobController(context: ControllerContext): Controller {
   const [cronJobs, jobs] = context.informers.all('cronJobs', 'jobs')
 
   const controller = createController(context, 'cronjob-controller', [cronJobs, jobs], async (key) => {
     const cronJob = cronJobs.get(key)
     if (!cronJob) return undefined
-    return reconcile({
+    return reconcileCronJob({
       cronJob,
       jobs: jobs.byIndex('byOwner', cronJob.metadata.uid),
       nowMs: context.clock.now(),

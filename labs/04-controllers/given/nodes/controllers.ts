@@ -1,6 +1,5 @@
 /** The shells around `reconcileNode` and `reconcileEviction`. */
 
-import { evictionTimeMs } from '#controllers/nodes/eviction.ts'
 import { type Heartbeat, nodeCondition } from '#controllers/nodes/heartbeat.ts'
 import { type Node, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Timer } from '#kit/contracts/clock.ts'
@@ -99,7 +98,7 @@ export function startNodeLifecycleController(context: ControllerContext, options
   }
 }
 
-export function startTaintEvictionController(context: ControllerContext, evictionTime = evictionTimeMs): Controller {
+export function startTaintEvictionController(context: ControllerContext): Controller {
   const [nodes, pods] = context.informers.all('nodes', 'pods')
   /** The timers by the pod's key. As upstream, they exist only in memory. */
   const timers = new Map<string, { uid: string; timerMs: number }>()
@@ -112,7 +111,7 @@ export function startTaintEvictionController(context: ControllerContext, evictio
     const { uid, deletionTimestamp } = pod.metadata
     const runningMs = timer?.uid === uid ? timer.timerMs : undefined
     const world = { pod, node: nodes.get(pod.spec?.nodeName ?? ''), timerMs: runningMs, nowMs: context.clock.now() }
-    const { actions, timerMs, requeueAfterMs } = reconcileEviction(world, evictionTime)
+    const { actions, timerMs, requeueAfterMs } = reconcileEviction(world)
     if (timerMs !== undefined) timers.set(key, { uid, timerMs })
     const isCancelled = runningMs !== undefined && timerMs === undefined && !deletionTimestamp
     return {

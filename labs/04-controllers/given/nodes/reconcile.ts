@@ -112,12 +112,14 @@ export interface EvictionWorld {
 }
 
 /** The result has the `timerMs` for the next call. Without it, the pod has no timer. */
-export function reconcileEviction(
-  { pod, node, timerMs = Number.POSITIVE_INFINITY, nowMs }: EvictionWorld,
-  evictionTime = evictionTimeMs,
-): Decision & { timerMs?: number } {
+export function reconcileEviction({
+  pod,
+  node,
+  timerMs = Number.POSITIVE_INFINITY,
+  nowMs,
+}: EvictionWorld): Decision & { timerMs?: number } {
   if (!node || pod.metadata.deletionTimestamp) return { actions: [] }
-  const endMs = evictionTime(pod, node.spec?.taints ?? [], nowMs)
+  const endMs = evictionTimeMs(pod, node.spec?.taints ?? [], nowMs)
   if (endMs === undefined) return { actions: [] }
   const dueMs = Math.min(endMs, timerMs)
   if (dueMs > nowMs) return { actions: [], timerMs: dueMs, requeueAfterMs: dueMs - nowMs }

@@ -20,8 +20,6 @@ export interface ProberParts {
   readonly runtime: RuntimeService
   readonly clock: Clock
   readonly log: Log
-  /** See `KubeletOptions`. */
-  readonly isLegacy?: boolean | undefined
   /** Records an event of the type Warning. */
   warn(pod: Stored<Pod>, container: Container, reason: 'Unhealthy' | 'ProbeWarning', message: string): void
 }
@@ -38,7 +36,7 @@ interface Worker {
   onChange?: (() => void) | undefined
 }
 
-export function createProber({ runtime, clock, log, isLegacy, warn }: ProberParts) {
+export function createProber({ runtime, clock, log, warn }: ProberParts) {
   const workers = new Map<string, Worker>()
   let changed: (podUid: string) => void = () => {}
   const stopAsking = (worker: Worker) => {
@@ -95,7 +93,7 @@ export function createProber({ runtime, clock, log, isLegacy, warn }: ProberPart
         .catch(reportError)
         .finally(() => {
           // The wait for the answer is part of the period, so a container that hangs is asked as often as any other.
-          const waitedMs = isLegacy ? 0 : Math.max(0, clock.now() - askedMs)
+          const waitedMs = Math.max(0, clock.now() - askedMs)
           if (!worker.isStopped) worker.timer = clock.setTimer(Math.max(0, periodMs - waitedMs), again)
         })
     }

@@ -17,8 +17,6 @@ export interface Host extends Omit<Machine, 'runtime'> {
   readonly podCidr: string
   readonly cri: RuntimeService & ImageService
   readonly readNodeInfo?: ReadNodeInfo
-  /** Refuses new pods that do not fit on the node. Default: false, as in the simulated cluster. */
-  readonly admitsPods?: boolean
   /** Shows runs that the runtime has lost. Default: false, because a simulated runtime loses none. */
   readonly remembersRuns?: boolean
 }
@@ -26,12 +24,12 @@ export interface Host extends Omit<Machine, 'runtime'> {
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri, readNodeInfo, admitsPods, remembersRuns }: Host,
+  { name, ip, allocatable, podCidr, cri, readNodeInfo, remembersRuns }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
   let machine: Machine = { name, ip, allocatable, runtime }
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
-  if (admitsPods) machine = { ...machine, runtime: admittingRuntime(context, machine) }
+  machine = { ...machine, runtime: admittingRuntime(context, machine) }
   if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }
   machine = { ...machine, runtime: holdingRuntime(context, machine) }
   return runComponent(run, { ...context, client }, machine)

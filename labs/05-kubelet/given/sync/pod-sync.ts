@@ -4,8 +4,6 @@
  *
  * A sync may fail at any point. Then it is simply called again: each step does its work, or finds that the work is done.
  *
- * You can read `isLegacy` as false. Only the incidents set it, so that their saved games replay unchanged.
- *
  * Source: kubernetes `pkg/kubelet/kubelet.go` (SyncPod, SyncTerminatingPod, SyncTerminatedPod),
  * `pkg/kubelet/kuberuntime/kuberuntime_manager.go` (SyncPod).
  */
@@ -32,7 +30,7 @@ import { refreshVolumes } from './volume-refresh.ts'
 export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMemory): Promise<number | undefined> {
   const { uid } = pod.metadata
   const hasEnd = isTerminalPhase(pod.status?.phase) || memory.end || memory.order
-  const verdict = parts.admission && !hasEnd ? await parts.admission.judge(pod, !memory.isNew) : undefined
+  const verdict = hasEnd ? undefined : await parts.admission.judge(pod, !memory.isNew)
   if (verdict?.kind === 'undecided') return verdict.askAfterMs
   const misfit = verdict?.kind === 'refused' ? verdict.end : undefined
   const rejection = memory.isNew ? rejectionOf(pod) : undefined
@@ -40,7 +38,7 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   memory.isNew = false
   if (isTerminalPhase(pod.status?.phase)) {
     await terminate(parts, pod, memory, before)
-    if (showsRunning(pod) && !parts.isLegacy) report(parts, uid, await readPod(parts, pod), memory, true)
+    if (showsRunning(pod)) report(parts, uid, await readPod(parts, pod), memory, true)
     await releasePod(parts, uid)
     return undefined
   }
@@ -61,7 +59,7 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   if (actions.killPod) await stopEverything(parts, pod, before)
   const killing = Promise.all(actions.containersToKill.map((target) => killContainer(parts, pod, target)))
   const mayTakeLong = actions.containersToKill.length > 0 && !actions.killPod
-  await (mayTakeLong && !parts.isLegacy ? reportReadinessDuring(killing, parts, uid, before, memory) : killing)
+  await (mayTakeLong ? reportReadinessDuring(killing, parts, uid, before, memory) : killing)
   const resizeAfterMs = actions.killPod ? undefined : await applyResizes(parts, pod, resizes)
 
   let retryAfterMs: number | undefined
@@ -140,7 +138,6 @@ async function terminate(
   memory: PodMemory,
   status: RuntimePodStatus,
 ): Promise<void> {
-  if (parts.isLegacy) return stopEverything(parts, pod, status)
   const { uid } = pod.metadata
   if (isRunning(status)) parts.prober.followOnlyReadiness(uid, () => report(parts, uid, status, memory))
   await stopEverything(parts, pod, status)
@@ -165,8 +162,8 @@ async function readRuntime({ runtime, host }: SyncParts, pod: Stored<Pod>): Prom
 }
 
 /** Adds the runs that only the pod's status still knows. */
-function remember({ isLegacy, clock }: SyncParts, pod: Stored<Pod>, actual: RuntimePodStatus): RuntimePodStatus {
-  return isLegacy ? actual : withLostRuns(pod, actual, clock.now())
+function remember({ clock }: SyncParts, pod: Stored<Pod>, actual: RuntimePodStatus): RuntimePodStatus {
+  return withLostRuns(pod, actual, clock.now())
 }
 
 function isRunning({ containers }: RuntimePodStatus): boolean {
@@ -186,7 +183,7 @@ export async function syncTerminatingPod(
   goneFromApi: () => boolean,
 ): Promise<boolean> {
   const { uid, name, namespace } = pod.metadata
-  if (goneFromApi() || parts.isLegacy) parts.prober.forget(uid)
+  if (goneFromApi()) parts.prober.forget(uid)
   parts.podData.forget(uid)
   await terminate(parts, pod, memory, await readPod(parts, pod))
   const stopped = await readRuntime(parts, pod)

@@ -187,9 +187,9 @@ export class PodWorkers {
 
   /** The grace period became shorter while the pod was stopping. Tells the runtime at once. */
   async #hurry({ uid, pod }: PodWorker): Promise<void> {
-    const { runtime, log, isLegacy } = this.#parts
+    const { runtime, log } = this.#parts
     const graceSeconds = Math.max(pod.metadata.deletionGracePeriodSeconds ?? 0, 1)
-    const seconds = isLegacy ? graceSeconds : graceAfterHook(graceSeconds, 0)
+    const seconds = graceAfterHook(graceSeconds, 0)
     try {
       const running = (await runtime.listContainers({ podUid: uid })).filter(
         ({ state }) => state === 'CONTAINER_RUNNING',

@@ -50,7 +50,7 @@ export async function startContainers(
   try {
     volumes = await makeVolumes(parts, pod, memory, podIp ?? parts.hostIp)
   } catch {
-    if (!memory.volumes || parts.isLegacy) return mountRetryMs(memory.mountFailures - 1)
+    if (!memory.volumes) return mountRetryMs(memory.mountFailures - 1)
     // Only the first mount must succeed. If a ConfigMap is deleted later, containers restart with the old files.
     volumes = memory.volumes.paths
   }
@@ -78,7 +78,7 @@ export async function startContainers(
     const container = findContainer(pod, name)
     if (!container) continue
     const place = { sandboxId, config, volumes, networkFiles, environmentSources: sources }
-    const isJustKilled = !parts.isLegacy && actions.containersToKill.some((killed) => killed.name === name)
+    const isJustKilled = actions.containersToKill.some((killed) => killed.name === name)
     const finishedMs = backoffStartMs(container, before, isJustKilled)
     const retryAfterMs = await startContainer(parts, pod, container, memory, before, place, finishedMs)
     if (retryAfterMs !== undefined) delays.push(retryAfterMs)
@@ -91,7 +91,7 @@ export async function startContainers(
  * containers running has not read that yet. Nothing waits for this, and the restart itself reports what is wrong.
  */
 export function readAhead(parts: SyncParts, pod: Stored<Pod>, memory: PodMemory, podIp: string): void {
-  if (memory.hasReadAhead || parts.changeDetection === 'Get') return
+  if (memory.hasReadAhead) return
   memory.hasReadAhead = true
   const { uid, namespace = 'default' } = pod.metadata
   const { initContainers = [], containers = [], volumes = [] } = pod.spec ?? {}

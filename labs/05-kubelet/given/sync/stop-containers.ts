@@ -45,7 +45,7 @@ export async function killContainer(
   pod: Stored<Pod>,
   { id, name, message }: { id: string; name: string; message: string },
 ): Promise<void> {
-  const probe = parts.isLegacy ? undefined : failedProbeOf(parts, pod, id, name)
+  const probe = failedProbeOf(parts, pod, id, name)
   await stopContainer(parts, pod, id, name, probe?.terminationGracePeriodSeconds ?? gracePeriodSeconds(pod), message)
 }
 
@@ -69,7 +69,7 @@ async function stopContainer(
   parts.recorder.record(eventSubject(pod, container), 'Normal', 'Killing', message)
   const preStop = container?.lifecycle?.preStop
   if (!preStop && !turn) {
-    return parts.runtime.stopContainer(id, parts.isLegacy ? graceSeconds : graceAfterHook(graceSeconds, 0))
+    return parts.runtime.stopContainer(id, graceAfterHook(graceSeconds, 0))
   }
 
   const startedMs = parts.clock.now()

@@ -19,7 +19,7 @@ import { withStaticPods } from '../static-pods/mirror-pods.ts'
 import { createStatusWriter } from '../status/status-writer.ts'
 import type { ClusterDns } from '../volumes/network-files.ts'
 import type { EngineFiles } from '../volumes/node-files.ts'
-import { type ChangeDetection, createPodData } from '../volumes/pod-data.ts'
+import { createPodData } from '../volumes/pod-data.ts'
 import { createPodTokens } from '../volumes/pod-tokens.ts'
 import type { RunAsRoot } from '../volumes/run-as-root.ts'
 import type { VolumeSources } from '../volumes/volume-files.ts'
@@ -42,11 +42,6 @@ interface Surroundings {
   readonly asRoot?: RunAsRoot | undefined
   readonly engineFiles?: EngineFiles | undefined
   readonly dns?: ClusterDns | undefined
-  readonly changeDetection: ChangeDetection
-  /** See `KubeletOptions`. */
-  readonly admitsPods?: boolean | undefined
-  /** See `KubeletOptions`. */
-  readonly isLegacy?: boolean | undefined
   readonly clock: Clock
   readonly log: Log
 }
@@ -55,17 +50,22 @@ interface Surroundings {
 export type SyncParts = ReturnType<typeof createSyncParts>
 
 export function createSyncParts({ images, machine, services, ...given }: Surroundings) {
-  const { client, runtime, recorder, allAddresses, changeDetection, clock, log } = given
+  const { client, runtime, recorder, allAddresses, clock, log } = given
   const statuses = createStatusWriter({ client: withStaticPods(client), clock, log })
-  const tokens = createPodTokens({ client, clock, log, waitsForRenewal: changeDetection === 'Get' })
-  const podData = createPodData({ client, clock, log, changeDetection, ensureFolder: given.host.ensureFolder })
+  const tokens = createPodTokens({ client, clock, log })
+  const podData = createPodData({ client, clock, log, ensureFolder: given.host.ensureFolder })
   const { allocatable = {} } = nodeResources(machine)
   const forPods = allocatableOf(machine)
   const node = { hostIp: machine.ip, nodeName: machine.name }
-  const admission = given.admitsPods
-    ? new PodAdmission({ client, clock, log, nodeName: machine.name, allocatable, cachedPods: statuses.pods })
-    : undefined
-  const admittedPods = () => statuses.pods().filter((pod) => admission?.isAdmitted(pod) ?? true)
+  const admission = new PodAdmission({
+    client,
+    clock,
+    log,
+    nodeName: machine.name,
+    allocatable,
+    cachedPods: statuses.pods,
+  })
+  const admittedPods = () => statuses.pods().filter((pod) => admission.isAdmitted(pod))
   return {
     ...given,
     ...node,
@@ -81,7 +81,6 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
       runtime,
       clock,
       log,
-      isLegacy: given.isLegacy,
       warn: (pod, container, reason, message) =>
         recorder.record(eventSubject(pod, container), 'Warning', reason, message),
     }),

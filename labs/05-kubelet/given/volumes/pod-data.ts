@@ -13,18 +13,11 @@ import type { Log } from '#kit/contracts/log.ts'
 import { createObjectWatches, type ObjectPlace } from './object-watches.ts'
 import { type EnsureFolder, persistentVolumes } from './persistent-volumes.ts'
 
-/**
- * As upstream's `configMapAndSecretChangeDetectionStrategy`. `Get` gives up the guarantee above: every read is a
- * request, and the pod gets what it has read before only when that request has failed.
- */
-export type ChangeDetection = 'Watch' | 'Get'
-
 interface PodDataOptions {
   readonly client: ApiClient
   readonly clock: Clock
   readonly log: Log
   readonly ensureFolder: EnsureFolder
-  readonly changeDetection: ChangeDetection
 }
 
 type DataObject = ConfigMap | Secret
@@ -40,19 +33,18 @@ interface DataOfPod {
   isForgotten?: boolean
 }
 
-export function createPodData({ client, clock, log, ensureFolder, changeDetection }: PodDataOptions) {
+export function createPodData({ client, clock, log, ensureFolder }: PodDataOptions) {
   const pods = new Map<string, DataOfPod>()
   const watches = createObjectWatches<DataObject>({ client, clock, log })
   const findFolder = persistentVolumes(client, ensureFolder)
-  const isWatching = changeDetection === 'Watch'
   let isStopped = false
 
   async function read<T>(known: Map<string, T>, key: string, request: () => Promise<T>): Promise<T> {
-    if (isWatching && known.has(key)) return known.get(key) as T
+    if (known.has(key)) return known.get(key) as T
     try {
       const answer = await request()
       // If the watch has reported the object in the meantime, this answer may be the older one.
-      if (!isWatching || !known.has(key)) known.set(key, answer)
+      if (!known.has(key)) known.set(key, answer)
     } catch (error) {
       if (isRefusal(error) || !known.has(key)) throw error
     }
@@ -65,7 +57,7 @@ export function createPodData({ client, clock, log, ensureFolder, changeDetectio
     const key = `${resource.plural}/${place.name}`
     const isFinal = () => objects.get(key)?.immutable
     if (isFinal()) return objects.get(key)
-    if (isWatching && !isStopped && !isForgotten && !subscriptions.has(key)) {
+    if (!isStopped && !isForgotten && !subscriptions.has(key)) {
       const update = (object: DataObject | undefined) => {
         if (!isFinal()) objects.set(key, object)
       }

@@ -29,8 +29,6 @@ interface PodTokensOptions {
   readonly client: ApiClient
   readonly clock: Clock
   readonly log: Log
-  /** If true, `tokenFor` waits until a due renewal has succeeded or failed. */
-  readonly waitsForRenewal?: boolean
 }
 
 const DEFAULT_SECONDS = 3600
@@ -43,7 +41,7 @@ export function refreshTimeMs({ issuedMs, expiresMs }: Pick<KeptToken, 'issuedMs
   return issuedMs + Math.min((expiresMs - issuedMs) * REFRESH_AT, DAY_MS)
 }
 
-export function createPodTokens({ client, clock, log, waitsForRenewal }: PodTokensOptions) {
+export function createPodTokens({ client, clock, log }: PodTokensOptions) {
   const kept = new Map<string, Map<string, KeptToken>>()
   let onRenewed: (podUid: string) => void = () => {}
 
@@ -59,7 +57,7 @@ export function createPodTokens({ client, clock, log, waitsForRenewal }: PodToke
           const fresh = await requestToken(client, clock, pod, projection)
           ofPod.set(key, fresh)
           // If the server's clock is far behind, the new token is due at once, and the renewals would never pause.
-          if (!waitsForRenewal && clock.now() < refreshTimeMs(fresh)) onRenewed(uid)
+          if (clock.now() < refreshTimeMs(fresh)) onRenewed(uid)
         } catch (error) {
           old.renewal = undefined
           log.warn(`the token of pod ${namespace}/${name} was not renewed: ${describeError(error)}`)
@@ -68,13 +66,10 @@ export function createPodTokens({ client, clock, log, waitsForRenewal }: PodToke
 
       const known = ofPod.get(key)
       if (!known) ofPod.set(key, await requestToken(client, clock, pod, projection))
-      else if (clock.now() >= refreshTimeMs(known)) {
-        known.renewal ??= renew(known)
-        if (waitsForRenewal) await known.renewal
-      }
+      else if (clock.now() >= refreshTimeMs(known)) known.renewal ??= renew(known)
       return ofPod.get(key)!.token
     },
-    /** The listener hears of each new token that nobody has waited for. */
+    /** The listener hears of each token that replaces an older one. */
     onRenewed(listener: (podUid: string) => void) {
       onRenewed = listener
     },
