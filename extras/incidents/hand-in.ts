@@ -12,21 +12,26 @@ export interface HandIn {
   readonly moves: readonly Move[]
   /** In an incident of a component: the files that the player has changed, by paths such as `03-scheduler/cache.ts`. */
   readonly code?: Readonly<Record<string, string>>
-  /** Of the kit that has made it: see `kit-version.ts`. Hand-ins of earlier releases name none. */
+  /** Of the kit that has made it: see `kit-version.ts`. Saves and hand-ins of earlier releases may name none. */
   readonly kitVersion?: string
   /** The version of the rules under which it was played. Default: 1 in a hand-in, and 2 in a save. */
   readonly rules?: number
 }
 
 /**
- * The version of the rules for a new game. A game keeps its version until it starts again.
+ * The version of the rules by which a new game is judged. A game keeps its version until it starts again.
  *
  * 2. No service account may get more rights than it needs.
- * 3. The components are those of every simulated cluster. `earlier-rules.ts` has what earlier games need instead.
+ * 3. Several checks demand more, where they ask for `stage.rules`. A repair of code must pass the tests of `newer-tests.ts`.
  */
 export const RULES = 3
 /** A save that names no rules has these. */
 export const RULES_OF_OLD_SAVES = 2
+
+/** What a game says when it opens, if its `kitVersion` is not that of this kit. */
+export const SAVED_BY_OTHER_VERSION =
+  'Another version of the kit has saved this game. All your moves are played again, but the cluster may differ from the ' +
+  'one that you left, for example in the names of its pods.'
 
 const MAX_SEED = 2 ** 31 - 1
 const CODE_PATH = /^0[1-6]-[a-z-]+(\/[a-z0-9-]+)+\.ts$/

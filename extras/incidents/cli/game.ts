@@ -5,12 +5,13 @@ import { writeFiles } from '#kit/system/file-tree.ts'
 import { UsageError } from '#terminal/usage-error.ts'
 import { type Bug, needsCode, WHY_NO_CODE } from '../components/bug.ts'
 import { hasBugs, readBug } from '../components/read-bug.ts'
-import type { HandIn } from '../hand-in.ts'
+import { type HandIn, SAVED_BY_OTHER_VERSION } from '../hand-in.ts'
 import type { Incident, IncidentScenario } from '../incident.ts'
+import { kitVersion } from '../kit-version.ts'
 import { INCIDENTS } from '../list.ts'
 import { scenarioOf } from '../start.ts'
 import { changedCode } from './code-copy.ts'
-import { numberOf, whileShowing } from './messages.ts'
+import { numberOf, printMarkdown, whileShowing } from './messages.ts'
 import { OPENED, type Opened, placesOf } from './places.ts'
 import { runProgram } from './run-program.ts'
 import { type Saved, writeSaved } from './saves.ts'
@@ -53,7 +54,10 @@ export async function serve(game: Game, saved: Saved): Promise<void> {
   writeSaved(saved)
   writeJsonFile(OPENED, { incident: incident.id } satisfies Opened)
   if (moves.length === 0) writeFiles(placesOf(incident.id).files, Object.entries(scenario.files ?? {}))
+  const version = kitVersion(root)
+  if (moves.length > 0 && saved.kitVersion !== version) printMarkdown(SAVED_BY_OTHER_VERSION, [])
   const doing = moves.length === 0 ? 'starting the cluster' : 'replaying what you have done so far'
-  const { pid } = await whileShowing(doing, runProgram({ ...saved, do: 'serve', ...codeToRun(game) }))
+  const task = { ...saved, do: 'serve', kitVersion: version, ...codeToRun(game) } as const
+  const { pid } = await whileShowing(doing, runProgram(task))
   writeJsonFile(OPENED, { incident: incident.id, pid } satisfies Opened)
 }

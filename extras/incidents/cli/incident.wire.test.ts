@@ -140,6 +140,11 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
+  it('says once that the cluster of a save from another version may differ', async () => {
+    expect(await succeed('incident 1')).toContain('Another version of the kit')
+    expect(await succeed('incident stop; incident 1')).not.toContain('Another version of the kit')
+  })
+
   const sampledIncidents = sample(['endless-drain', 'frozen-cluster', 'monday'], {
     of: 'further incidents',
     only: ['endless-drain'],

@@ -29,7 +29,7 @@ async function carryOut(task: Task): Promise<void> {
   const incident = INCIDENTS.find(({ id }) => id === task.incident)!
   const run = await replay(incident, task.seed, task.moves, { rules: task.rules })
   if (task.do === 'serve') {
-    return serveIncident(run, () => {
+    return serveIncident(run, task.kitVersion!, () => {
       process.off('disconnect', giveUp)
       void tell({ result: {} })
     })

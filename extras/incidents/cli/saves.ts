@@ -1,5 +1,6 @@
 /**
- * What is saved of an incident: its seed, its rules, the moves, the number of hints, and the player's copy of the code.
+ * What is saved of an incident: its seed, its rules, the moves with the version of the kit, the number of hints, and the
+ * player's copy of the code.
  *
  * Guarantee: a damaged file costs only itself, and the player's code is never deleted.
  */
@@ -20,8 +21,8 @@ export function readSaved(id: string): Saved | undefined {
   if (!existsSync(places.saved)) return withoutMoves(id, readJsonFile(places.seed))
   const text = readFileSync(places.saved, 'utf8')
   try {
-    const { seed, moves, rules = RULES_OF_OLD_SAVES } = parseHandIn(JSON.parse(text))
-    return { incident: id, seed, moves, rules }
+    const { seed, moves, kitVersion, rules = RULES_OF_OLD_SAVES } = parseHandIn(JSON.parse(text))
+    return { incident: id, seed, moves, rules, ...(kitVersion && { kitVersion }) }
   } catch {
     // Earlier versions kept the seed only at the beginning of this file.
     const [, seedInText] = /"seed":\s*(\d+)\s*,/.exec(text) ?? []

@@ -31,7 +31,7 @@ const RESERVE_MS = 5 * 60_000
 const TIME_IS_UP = 'this incident has run for too long. Check it, or start it again: npm run incident -- reset'
 
 /** Resolves when the incident has ended. */
-export async function serveIncident(run: Run, onReady: () => void): Promise<void> {
+export async function serveIncident(run: Run, kitVersion: string, onReady: () => void): Promise<void> {
   const { cluster, incident, seed, rules } = run
   const places = placesOf(incident.id)
   const leftMs = () => MAX_PLAYED_MS - RESERVE_MS - (cluster.elapsedMs - run.beganMs)
@@ -47,7 +47,7 @@ export async function serveIncident(run: Run, onReady: () => void): Promise<void
     // This waits until the present move has ended.
     await cluster.run(0)
     if (isWanted())
-      writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves, rules } satisfies Saved)
+      writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves, rules, kitVersion } satisfies Saved)
     else isOpen = false
   }
 

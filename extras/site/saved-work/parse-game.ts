@@ -5,9 +5,11 @@ import { areMoves, areTexts, type ClusterWork, isObject } from './cluster-work.t
 export interface GameMoves extends ClusterWork {
   /** The version of the rules under which they were made. */
   readonly rules: number
+  /** The version of the kit that has played them last. */
+  readonly kitVersion?: string | undefined
 }
 
-export interface SavedGame extends ClusterWork, Pick<HandIn, 'code' | 'rules'> {
+export interface SavedGame extends ClusterWork, Pick<HandIn, 'code' | 'rules' | 'kitVersion'> {
   /** How many hints were shown. */
   readonly hints: number
   /** The text of a ticket's editor. Like `code`, it is only in the games of release 1.6 and before. */
@@ -24,6 +26,7 @@ const IS_WHOLE: Readonly<Record<string, (part: unknown) => boolean>> = {
   code: areTexts,
   hints: (count) => typeof count === 'number' && count >= 0,
   rules: (version) => typeof version === 'number',
+  kitVersion: (text) => typeof text === 'string',
   manifest: (text) => typeof text === 'string',
   solved: (handIn) => isObject(handIn) && areMoves(handIn.moves),
 }
@@ -34,6 +37,11 @@ export function parseGame(text = '{}'): { game: SavedGame; isDamaged: boolean } 
   const parts = Object.entries(stored)
   const whole = parts.filter(([name, part]) => !Object.hasOwn(IS_WHOLE, name) || IS_WHOLE[name]!(part))
   return { game: { ...EMPTY, ...Object.fromEntries(whole) }, isDamaged: whole.length < parts.length }
+}
+
+export function movesOf(saved: SavedGame): GameMoves {
+  const { moves, terminalFiles, kitVersion } = saved
+  return { moves, terminalFiles, rules: rulesOf(saved), kitVersion }
 }
 
 export function rulesOf({ rules, moves, code }: SavedGame): number {

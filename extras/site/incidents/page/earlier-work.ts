@@ -7,7 +7,7 @@ import { replaceFile } from '../../saved-work/page/saved-work.ts'
 import { createStorageWarning } from '../../saved-work/page/storage-notice.ts'
 import { listVersions } from '../../saved-work/page/version-list.ts'
 import { isCluster } from '../../saved-work/page/versions.ts'
-import { parseGame, rulesOf } from '../../saved-work/parse-game.ts'
+import { movesOf, parseGame } from '../../saved-work/parse-game.ts'
 import type { RunningGame } from './running-game.ts'
 
 export function earlierWork(game: Game, running: RunningGame): HTMLElement[] {
@@ -15,8 +15,7 @@ export function earlierWork(game: Game, running: RunningGame): HTMLElement[] {
     includes: ({ path }) => path.startsWith(folderOf(game)),
     restore(version) {
       if (!isCluster(version)) return replaceFile(version.path, version, 'an earlier version')
-      const { game: moves } = parseGame(version.text)
-      running.replace({ ...moves, rules: rulesOf(moves) }, 'The earlier cluster continues.')
+      running.replace(movesOf(parseGame(version.text).game), 'The earlier cluster continues.')
     },
     drawCode: highlighted,
   })

@@ -7,7 +7,7 @@
 import MarkdownIt from 'markdown-it'
 import type { Checked } from '#incidents/check-hand-in.ts'
 import { type Bug, describeBug } from '#incidents/components/bug.ts'
-import { type HandIn, movesToCheck, seedOf } from '#incidents/hand-in.ts'
+import { type HandIn, movesToCheck, SAVED_BY_OTHER_VERSION, seedOf } from '#incidents/hand-in.ts'
 import type { Incident } from '#incidents/incident.ts'
 import { html } from '#pages/elements.ts'
 import { morph } from '#pages/picture/page/morph.ts'
@@ -57,7 +57,7 @@ const markdown = new MarkdownIt()
 const screen = new Screen({
   onNews: (news) => act(news as IncidentNews),
   onFrame,
-  onProgress: (progress) => running.saveProgress(progress),
+  onProgress: (progress) => running.saveProgress(progress, kitVersion),
 })
 const running = new RunningGame(game, {
   start: startCluster,
@@ -117,6 +117,7 @@ function startCluster(played: GameMoves): void {
     moment: isReplayed ? { seed, moves, terminalFiles } : undefined,
     scenario: { chunk: 'incidents', module: SCENARIO, input: { incident, seed, rules } },
   })
+  if (isReplayed && played.kitVersion !== kitVersion) screen.terminal.print(`${SAVED_BY_OTHER_VERSION}\n`, 'note')
   // After a replay, the screen would stay paused.
   screen.ask({ do: 'pace', speed: 1 }).catch(() => {})
   void onClusterStart()

@@ -7,7 +7,7 @@ import type { Incident } from '#incidents/incident.ts'
 import { type ClusterWork, isSameWork } from '../../saved-work/cluster-work.ts'
 import { type Game, readGame, saveMoves } from '../../saved-work/page/saved-game.ts'
 import { onStorageChange } from '../../saved-work/page/storage.ts'
-import { type GameMoves, rulesOf } from '../../saved-work/parse-game.ts'
+import { type GameMoves, movesOf } from '../../saved-work/parse-game.ts'
 
 export interface GameScreen {
   start(moves: GameMoves): void
@@ -62,9 +62,9 @@ export class RunningGame {
     this.start()
   }
 
-  saveProgress({ moves, terminalFiles }: ClusterWork): void {
+  saveProgress({ moves, terminalFiles }: ClusterWork, kitVersion: string | undefined): void {
     const before = this.played
-    const now = { moves, terminalFiles, rules: before.rules }
+    const now = { moves, terminalFiles, rules: before.rules, kitVersion }
     // A tab in which only time has passed must not take back what another one has done.
     if (isSameWork(before, now) && !isSameWork(before, this.#saved())) return
     this.#played = now
@@ -72,7 +72,6 @@ export class RunningGame {
   }
 
   #saved(): GameMoves {
-    const saved = readGame(this.#game)
-    return { moves: saved.moves, terminalFiles: saved.terminalFiles, rules: rulesOf(saved) }
+    return movesOf(readGame(this.#game))
   }
 }

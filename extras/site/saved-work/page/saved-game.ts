@@ -4,7 +4,7 @@
  */
 import type { Texts } from '../../course-data/lab-data.ts'
 import { continues, hasWork } from '../cluster-work.ts'
-import { type GameMoves, parseGame, rulesOf, type SavedGame } from '../parse-game.ts'
+import { type GameMoves, movesOf, parseGame, rulesOf, type SavedGame } from '../parse-game.ts'
 import { allFiles, replaceFile } from './saved-work.ts'
 import { keysWith, read, write } from './storage.ts'
 import { allVersions, keepCluster } from './versions.ts'
@@ -77,12 +77,11 @@ export function saveGame(game: Game, changes: Partial<Pick<SavedGame, 'hints' | 
 }
 
 /** Returns whether the saved moves have become an earlier version, because the new ones do not continue them. */
-export function saveMoves(game: Game, { moves, terminalFiles, rules }: GameMoves): boolean {
+export function saveMoves(game: Game, { moves, terminalFiles, rules, kitVersion }: GameMoves): boolean {
   const saved = readGame(game)
   const isReplaced = !continues({ moves, terminalFiles }, saved)
-  const earlier: GameMoves = { moves: saved.moves, terminalFiles: saved.terminalFiles, rules: rulesOf(saved) }
-  if (isReplaced) keepCluster(`${folderOf(game)}cluster`, earlier)
-  changeGame(game, { moves, terminalFiles, rules })
+  if (isReplaced) keepCluster(`${folderOf(game)}cluster`, movesOf(saved))
+  changeGame(game, { moves, terminalFiles, rules, kitVersion })
   return isReplaced
 }
 
@@ -105,7 +104,7 @@ function importGame(game: Game, stored: SavedGame): void {
   openGame(game)
   const own = readGame(game)
   const incoming = takeFiles(game, stored)
-  if (!hasWork(own) || !continues(own, incoming)) saveMoves(game, { ...incoming, rules: rulesOf(incoming) })
+  if (!hasWork(own) || !continues(own, incoming)) saveMoves(game, movesOf(incoming))
   const solved = own.solved ?? incoming.solved
   saveGame(game, { hints: Math.max(own.hints, incoming.hints), ...(solved && { solved }) })
 }
@@ -119,6 +118,6 @@ function takeFiles(game: Game, saved: SavedGame): SavedGame {
   return { ...rest, rules: rulesOf(saved) }
 }
 
-function changeGame(game: Game, changes: Partial<SavedGame>): void {
+function changeGame(game: Game, changes: Partial<SavedGame> | GameMoves): void {
   write(keyOf(game.incident, game.seed), JSON.stringify({ ...readGame(game), ...changes }))
 }
