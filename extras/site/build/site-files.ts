@@ -36,6 +36,7 @@ import { readTrail } from '../puzzle/trail.ts'
 import { trailPages, trailSections } from '../puzzle/trail-pages.ts'
 import { switchesScripts } from '../switches/switches-scripts.ts'
 import { editorFiles, labContent } from './editor-files.ts'
+import { licencesText } from './licences.ts'
 import { startAfreshPage } from './start-afresh-page.ts'
 
 export type SiteFiles = ReadonlyMap<string, string | Buffer>
@@ -61,7 +62,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     addresses,
     puzzles.length > 0,
   )
-  const files = faceFiles(root)
+  const files = faceFiles(root).set('licences.txt', licencesText(root))
   const incidents = incidentPages(root)
   const renderText = (markdown: string, source: string) =>
     linkIncidents(render({ markdown, source, file: '', title: '', chapter: '' }))

@@ -107,6 +107,7 @@ function footer(page: FramedPage, addresses: Addresses): string {
     addresses.repository && `<a href="${addresses.repository}">Get the kit</a>`,
     reportLink(page, addresses),
     '<a href="start-afresh.html">Start afresh</a>',
+    '<a href="licences.txt">Licences</a>',
   ]
   return `<p class="colophon">${links.filter(Boolean).join(' · ')} · Nothing that you write leaves your browser.
 <span id="offline-copy" role="status"></span></p>`
