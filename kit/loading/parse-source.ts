@@ -31,6 +31,8 @@ export type Visitors = { readonly [Type in Node['type']]?: (node: Extract<Node, 
 
 /** TypeScript, with the newer syntax that our compilers accept, too. */
 const PLUGINS: ParserPlugin[] = ['typescript', 'decorators', 'decoratorAutoAccessors', 'deprecatedImportAssert']
+/** Babel also reports these errors of types. Our compilers run such code, and its tree is complete. */
+const ERRORS_OF_TYPES = ['OverrideNotInSubClass', 'NonAbstractClassHasAbstractMethod', 'PatternIsOptional']
 const ERRORS_OF_NAMES = [
   'VarRedeclaration',
   'DuplicateExport',
@@ -51,7 +53,8 @@ export function parseSource(text: string, { keepsParentheses, checksNames }: Par
       createParenthesizedExpressions: keepsParentheses ?? false,
       errorRecovery: true,
     })
-    const counts = ({ reasonCode }: ParseError) => checksNames || !ERRORS_OF_NAMES.includes(reasonCode)
+    const counts = ({ reasonCode }: ParseError) =>
+      !ERRORS_OF_TYPES.includes(reasonCode) && (checksNames || !ERRORS_OF_NAMES.includes(reasonCode))
     return { program, comments: comments ?? [], error: errors?.find(counts) }
   } catch (error) {
     return { ...parseSource(''), error: error as Error }
