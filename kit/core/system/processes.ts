@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 const isWindows = process.platform === 'win32'
+const KERNEL_THREADS_PARENT = 2
 
 /** Options of `spawn` for a process that `killGroup` can end. Except on Windows, Ctrl-C does not reach it. */
 export const OWN_GROUP = { detached: !isWindows } satisfies SpawnOptions
@@ -30,7 +31,20 @@ export function killGroup(child: ChildProcess): void {
 export function isAlive(pid: number): boolean {
   if (isWindows) return processExists(pid)
   const line = commandLine(pid)
-  return line !== '' && !line.includes('<defunct>')
+  return line === '' ? isEnding(pid) : !line.includes('<defunct>')
+}
+
+/** On Linux, a process loses its command line before it closes its ports. They are closed when its last thread ends. */
+function isEnding(pid: number): boolean {
+  try {
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+    const hasEnded = /^State:\s+[ZX]/m.test(status) && /^Threads:\s+[01]$/m.test(status)
+    // A thread of the kernel has no command line, either, and may have got the id of an earlier process.
+    const isOfKernel = pid === KERNEL_THREADS_PARENT || status.includes(`\nPPid:\t${KERNEL_THREADS_PARENT}\n`)
+    return !hasEnded && !isOfKernel && !isThread(pid)
+  } catch {
+    return false
+  }
 }
 
 /** Unlike `isAlive`, this starts no `ps` on macOS. But a process exists until its parent has noticed its end. */
