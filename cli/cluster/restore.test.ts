@@ -76,3 +76,8 @@ it('makes the next start test the code that the cluster had accepted', async () 
   await restore({ name: 'default', isNamed: false }, '')
   expect(isAccepted(directory, 2, texts)).toBe(false)
 })
+
+it('is advised with a name also while there is no other cluster, because one may come', () => {
+  const { directory } = damagedCluster()
+  expect(describeWayBack(readWayBack(directory)!, 'default', 'If so')).toMatch(/restore \S+ --name default$/)
+})

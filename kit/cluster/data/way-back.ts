@@ -49,8 +49,9 @@ export function describeWayBack({ labs, copy }: WayBack, cluster: string, condit
   return [risk, ...way].join('\n')
 }
 
+/** `restore` never guesses which cluster is meant, so it always gets the name. */
 export function commandFor(cluster: string, words: string): string {
-  return `npm run cluster -- ${words}${nameFlag(cluster)}`
+  return `npm run cluster -- ${words}${words.startsWith('restore') ? ` --name ${cluster}` : nameFlag(cluster)}`
 }
 
 function recordFile({ root }: ClusterDirectory): string {
