@@ -35,6 +35,8 @@ const COMPILED_SUBCOMMANDS = [
   'kubeconfig',
   'logs',
   'kill',
+  'cut',
+  'heal',
   'stop',
   'start',
   'open',
@@ -140,7 +142,7 @@ function checkKeptFlags() {
     console.error('npm has kept --dry-run for itself, and this command has no dry run. Nothing has changed.')
     process.exit(2)
   }
-  const kept = keptFlags(command, helpOf(file))
+  const kept = keptFlags(command, helpOf(file), process.env, args)
   if (kept.length === 0) return
   console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
   if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd instead of npm.')

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { FORMATS } from '../../checker/report/formats.ts'
 import { keptFlags, withoutSeparator } from './kept-flags.mjs'
 
 const HELP = 'npm run cluster -- down [--delete-data] [--name NAME]. Also: status [--json], or --name again.'
@@ -17,6 +18,18 @@ it('names the flags of a command that npm has kept, and no setting of npm', () =
 it('leaves out the flags of another script, and those that the command reads itself', () => {
   expect(keptFlags('cluster', HELP, { npm_config_name: 'true', npm_lifecycle_event: 'test' })).toEqual([])
   expect(keptFlags('guide', '--serve', { npm_config_serve: 'true', npm_lifecycle_event: 'guide' })).toEqual([])
+})
+
+it.each([
+  ['import', '--replace', 'npm_config_replace_registry_host'],
+  ['edition', '--no-recipes', 'npm_config_recipes'],
+])('knows what npm makes of %s %s', (command, flag, variable) => {
+  expect(keptFlags(command, flag, { [variable]: '', npm_lifecycle_event: command })).toEqual([flag])
+})
+
+it.each(Object.keys(FORMATS))('notices that the format %s has lost its flag', (format) => {
+  const keptOf = (...args: string[]) => keptFlags('checker', '--format', { npm_lifecycle_event: 'checker' }, args)
+  expect([keptOf('week', format), keptOf('week', '--format', format)]).toEqual([['--format'], []])
 })
 
 it('knows --small, which npm takes for five short flags of its own', () => {
