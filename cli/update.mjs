@@ -9,7 +9,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { installPackages } from './install/install-packages.mjs'
-import { fetchNewest, git, remember, usualSources } from './update/sources.mjs'
+import { fetchNewest, git, refusalOfGit, remember, usualSources } from './update/sources.mjs'
 
 const kit = join(import.meta.dirname, '..')
 const OTHER_WAYS = `Does your course hand out a zip? Then name the new one, or its unpacked folder: npm run update -- FILE.zip
@@ -29,6 +29,11 @@ export function main(args) {
     return 2
   }
   if (args[0] && isDownload(args[0])) return takeZip(args[0])
+  const refusal = existsSync(join(kit, '.git')) && refusalOfGit(kit)
+  if (refusal) {
+    console.error(`Git cannot open this folder, so nothing has changed. It says:\n\n${refusal}`)
+    return 1
+  }
   // The updater refuses this, too, but only after a fetch into the other repository.
   const [top, prefix] = git('-C', kit, 'rev-parse', '--show-toplevel', '--show-prefix')
   if (prefix) {

@@ -22,6 +22,9 @@ type Hashes = Readonly<Record<string, string>>
 /** Hashes of the files that the teacher had changed in earlier versions, one a line. They are no work of a student. */
 export const TEACHERS_VERSIONS = '.handed-out-before'
 
+/** A copy of package.json. With its text, the next update can tell which fields the learner has changed. */
+const PACKAGES_AS_HANDED_OUT = '.handed-out-package.json'
+
 export interface FolderVersions {
   /** Whether the folder has an older edition. Otherwise, `base` and `mine` are empty. */
   readonly isOld: boolean
@@ -48,6 +51,8 @@ export function readFolder(folder: string, coming: Files): FolderVersions {
   }
   const target = new Map([...coming].map(([path, text]) => [path, { mode: '', id: keep(text) }]))
   target.delete(HANDED_OUT)
+  const packages = target.get('package.json')
+  if (packages) target.set(PACKAGES_AS_HANDED_OUT, packages)
 
   const isOld = hasEdition(folder)
   const notes: string[] = []

@@ -198,6 +198,19 @@ describe('a kit for a class that is written again', () => {
     expect(written).toEqual({ name: 'my-course', imports: { '#a/*': './new/*' } })
   })
 
+  it("keeps a student's changes to package.json, and drops a package that the kit has dropped", () => {
+    const version = (dependencies: object) =>
+      edition('1', ['pop']).set('package.json', JSON.stringify({ scripts: { lab: 'node lab' }, dependencies }))
+    writeStudentsFolder(folder, version({ parser: '1' }), new Map())
+    const own = { scripts: { lab: 'node --inspect lab' }, packageManager: 'pnpm@9' }
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ ...own, dependencies: { parser: '1', mine: '1' } }))
+
+    writeStudentsFolder(folder, version({ other: '2' }), new Map())
+
+    const written = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+    expect(written).toEqual({ ...own, dependencies: { other: '2', mine: '1' } })
+  })
+
   it('tells a teacher where their version is of a file that has left the kit', () => {
     const classroom = join(folder, 'classroom')
     writeTeachersFolder(classroom, edition('1', ['pop']).set('docs/old.md', 'Old'), new Map())

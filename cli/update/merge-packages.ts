@@ -12,13 +12,10 @@ export interface MergedPackages {
   readonly overruled: readonly string[]
 }
 
-/** People add entries to these fields. */
-const EXTENDED = ['dependencies', 'devDependencies', 'optionalDependencies', 'overrides', 'scripts']
-
 /**
  * Undefined if the learner's file is not a JSON object.
  *
- * @param baseText is empty if it is not known, as in a kit that came as a zip
+ * @param baseText is empty if it is not known. Each field that differs is then kept, or reported as overruled
  */
 export function mergePackages(ownText: string, baseText: string, nextText: string): MergedPackages | undefined {
   const own = parse(ownText)
@@ -40,20 +37,8 @@ export function mergePackages(ownText: string, baseText: string, nextText: strin
     return theirs
   }
 
-  const merged = merge(own, parse(baseText) ?? withoutAdditions(own, next), next, [])
+  const merged = merge(own, parse(baseText) ?? {}, next, [])
   return { text: `${JSON.stringify(merged, null, 2)}\n`, overruled }
-}
-
-/** The likely beginning of the learner's file. */
-function withoutAdditions(own: Fields, next: Fields): Fields {
-  const base = { ...own }
-  for (const field of EXTENDED) {
-    const known = next[field]
-    if (!isFields(own[field])) continue
-    const entries = Object.entries(own[field]).filter(([name]) => isFields(known) && name in known)
-    base[field] = Object.fromEntries(entries)
-  }
-  return base
 }
 
 function parse(text: string): Fields | undefined {

@@ -49,6 +49,12 @@ export function fetchNewest({ remote, branch: wanted }) {
   if (!branch) return fail('it has no default branch.')
   const fetching = spawnSync('git', ['fetch', '--quiet', remote, branch], { encoding: 'utf8' })
   const [commit] = git('rev-parse', 'FETCH_HEAD')
+  if (fetching.stderr?.includes('mismatched algorithms')) {
+    return fail(
+      'this repository names its commits with another hash function. Clone the new version into a folder of its own, ' +
+        'and take your work there with: npm run import OLD-FOLDER',
+    )
+  }
   if (fetching.status !== 0 || !commit) return fail(firstLine(fetching))
   return { commit, branch: branch.slice('refs/heads/'.length) }
 }
@@ -60,6 +66,15 @@ export function fetchNewest({ remote, branch: wanted }) {
 export function git(...args) {
   const result = spawnSync('git', args, { encoding: 'utf8' })
   return result.status === 0 ? result.stdout.split(/\r?\n/).filter(Boolean) : []
+}
+
+/**
+ * Git's own words if it cannot open this repository, for example because it belongs to another user.
+ * @param {string} folder
+ */
+export function refusalOfGit(folder) {
+  const { status, error, stderr } = spawnSync('git', ['-C', folder, 'rev-parse', '--git-dir'], { encoding: 'utf8' })
+  return status === 0 ? undefined : (error?.message ?? stderr.trim())
 }
 
 /** @param {import('node:child_process').SpawnSyncReturns<string>} result */
