@@ -295,10 +295,14 @@ function howToContinue({ out, again }: { readonly out?: string | undefined; read
 function onlySubmission(deliveries: readonly Delivery[], format: string): readonly Delivery[] {
   const withCode = groupByWork(deliveries.filter(({ work }) => work))
   if (withCode.length <= 1) return withCode[0] ?? deliveries
+  // Two folders named src cannot lie side by side, so students rename them.
+  const folders = withCode.map(([first]) => first)
+  const labs = folders.flatMap(({ work }) => [...work!])
+  if (new Map(labs).size === labs.length) return [{ ...folders[0]!, work: new Map(labs) }]
   const names = withCode.map(([{ student }]) => plainLine(student.name))
   throw new UsageError(
     `--format ${format} prints one submission, but there are several: ${listSome(names)}. ` +
-      'Hand in only one of them, or choose one with --only.',
+      'Hand in only one folder for each lab.',
   )
 }
 

@@ -51,7 +51,8 @@ export function doubtWorksheet(decisions: Decisions, run: GradedRun, earlier?: W
   const { grades, uploads, cells, roster = [] } = run
   const outdated = grades.filter((grade) => {
     const trusted = { ...grade, changedAfterwards: undefined, isNotInWorksheet: undefined }
-    return latenessOf(grade, decisions).question && !latenessOf(trusted, decisions).question
+    const onTime = { ...decisions, collected_at_deadline: true }
+    return latenessOf(grade, onTime).question && !latenessOf(trusted, onTime).question
   })
   const sheet = new Map(cells.map(({ student, person }) => [student, person]))
   const unread = grades.filter((grade) => {

@@ -6,7 +6,7 @@
  * the offset of `due`. If the zone stays unknown, so does the exact number of days.
  */
 
-import { CLOCK_SLACK_MS } from '../intake/deliveries.ts'
+import { isFromMoodle } from '../intake/owners.ts'
 import { offsetMsAt, offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
 import type { Decisions, Question } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
@@ -26,6 +26,22 @@ const DAY_MS = 24 * 60 * MINUTE_MS
 /** The zones of the world lie between these. */
 const ANY_ZONE = ['+14:00', '-12:00']
 const LOCAL_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
+
+const WITHOUT_TIMES: Question = {
+  text: 'These uploads have no time of submission, so they may be late',
+  isAboutClass: true,
+  lines: [
+    {
+      label: 'If you have collected them at the deadline, or have given late_days to each late one:',
+      line: 'collected_at_deadline: true',
+    },
+  ],
+}
+
+/** Canvas has no times, but marks late submissions. */
+export function isFromCanvas(grade: SubmissionGrade): boolean {
+  return grade.entry !== undefined && !isFromMoodle(grade)
+}
 
 export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Lateness {
   const { free_days = 0, percent_per_day = 0 } = decisions.late ?? {}
@@ -51,25 +67,23 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
     return unknown('The worksheet shows no submission. Download the worksheet again, because the work may be late')
   }
   if (grade.late && (submitted === undefined || due === undefined)) return unknown('Canvas says that it is late')
-  const time = submitted ?? grade.newestFile
-  if (time === undefined || due === undefined) return lateBy(0)
-  if (readTime(time) === undefined) return unknown(`"${time}" cannot be read as a time, so it may be late`)
+  if (submitted === undefined) {
+    const isOnTime = decisions.collected_at_deadline || isFromCanvas(grade)
+    return isOnTime ? lateBy(0) : askIfDeductionsDiffer([0, Number.MAX_SAFE_INTEGER], WITHOUT_TIMES)
+  }
+  if (due === undefined) return lateBy(0)
+  if (readTime(submitted) === undefined) return unknown(`"${submitted}" cannot be read as a time, so it may be late`)
   if (grade.due !== undefined && readTime(grade.due) === undefined) {
     return unknown(`The student's own due date, "${grade.due}", cannot be read as a time, so the work may be late`)
   }
   const zone = decisions.time_zone ?? offsetIn(due)
   // A deadline without seconds includes its whole minute.
   const graceMs = /\d:\d\d:\d\d/.test(due) ? 0 : MINUTE_MS - 1
-  const daysAt = (at: string, slackMs = 0) =>
+  const daysAt = (at: string) =>
     (zone ? [zone] : ANY_ZONE).map((each) => {
       const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
-      return daysBetween(dueMs + graceMs, instantOf(at, each) - slackMs, each)
+      return daysBetween(dueMs + graceMs, instantOf(at, each), each)
     })
-  if (submitted === undefined) {
-    const reason = `The upload has no time of submission, but a file of ${time}, so it seems to be late`
-    // The upload may have arrived at any time after that file was saved.
-    return Math.min(...daysAt(time, CLOCK_SLACK_MS)) > 0 ? unknown(reason) : lateBy(0)
-  }
   const lateness = askIfDeductionsDiffer(daysAt(submitted), {
     text: 'Which submissions are late depends on the time zone',
     isAboutClass: true,

@@ -5,7 +5,8 @@
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
 import type { LineToPaste } from '../shared/decisions.ts'
 
-const ANSWER = /^((students|owners): \{|(also_for|accept|submissions): \[|(time_zone|results): [^\s#])/
+const ANSWER =
+  /^((students|owners): \{|(also_for|accept|submissions): \[|(time_zone|collected_at_deadline|results): [^\s#])/
 const ANCHOR = /[:,[{] *&([^\s,[\]{}]+)/g
 /** Each answer adds to these lists. */
 const GROWING_LISTS = ['also_for', 'accept', 'excused']

@@ -130,6 +130,7 @@ export function readDecisions(
     results: text,
     due: time,
     time_zone: zone,
+    collected_at_deadline: isTrue,
     owners: record(ids),
     groups,
     late: fields({ free_days: amount, percent_per_day: percent }),

@@ -21,13 +21,12 @@ import {
   compare,
   helpersOf,
   isSentAfterwards,
-  modifiedMsOf,
   readContent,
   submittedMsOf,
 } from './versions.ts'
 
 /** The student's computer may be in another time zone than the course. */
-export const CLOCK_SLACK_MS = 12 * 60 * 60 * 1000
+const CLOCK_SLACK_MS = 12 * 60 * 60 * 1000
 
 export interface Delivery extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>, NotedPasses {
   readonly student: Student
@@ -154,8 +153,7 @@ function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], 
     const { submitted: _time, late: _late, due: _due, ...untimed } = upload.student
     return addsNothing(upload, combined, chosen, steps) ? untimed : { ...upload.student, ...changedAfterwards(upload) }
   })
-  const timed: Student = Object.assign({}, ...students.reverse())
-  const student = { ...timed, ...newestFile(timed, combined, chosen, steps) }
+  const student: Student = Object.assign({}, ...students.reverse())
   const { source, problem } = first
   const uploaded = combined.flatMap((upload) => upload.work ?? [])
   const remarks = [...new Set(combined.flatMap(({ record }) => record?.remark ?? []))]
@@ -210,41 +208,11 @@ function addsNothing(
 function changedAfterwards(upload: Upload): Pick<Student, 'changedAfterwards'> {
   const { owner, student, archive, modifiedMs } = upload
   if (!isFromMoodle(owner) || student.submitted === undefined || archive === undefined) return {}
-  const isLater = clockMsOf(modifiedMs) > submittedMsOf(upload) + CLOCK_SLACK_MS
-  return isLater ? { changedAfterwards: clockTimeOf(modifiedMs) } : {}
-}
-
-/** Without a platform's time, only the files in a student's archive can show that the work is late. */
-function newestFile(
-  student: Student,
-  uploads: readonly Upload[],
-  chosen: ReadonlyMap<Lab, ChosenFiles>,
-  steps: readonly string[] | undefined,
-): Pick<Student, 'newestFile'> {
-  // Canvas has no times, but marks late submissions.
-  const isFromCanvas = student.entry !== undefined && !isFromMoodle(student)
-  if (student.submitted !== undefined || isFromCanvas) return {}
-  // A mailed correction does not make the work late. If all files were mailed, the first one is the upload.
-  const withWork = uploads.filter(({ work }) => work).sort((a, b) => a.modifiedMs - b.modifiedMs)
-  const uploaded = withWork.filter((upload) => !isSentAfterwards(upload))
-  const archives = (uploaded.length > 0 ? uploaded : withWork.slice(0, 1)).filter(
-    ({ archive }) => archive !== undefined,
-  )
-  const firstSeenMs = (lab: Lab, path: string) => {
-    const files = archives.flatMap(({ work }) => work?.get(lab.name)?.get(path) ?? [])
-    const judged = readContent(chosen.get(lab)!.get(path)!.file, lab, path)
-    const copies = files.filter((file) => readContent(file, lab, path).text === judged.text)
-    // If a correction has replaced the file, its time still shows when the upload was made.
-    const times = (copies.length > 0 ? copies : files).map(modifiedMsOf)
-    return judged.isUntouched || times.length === 0 ? 0 : Math.min(...times)
-  }
-  const times = [...chosen].flatMap(([lab, files]) =>
-    judgedPaths(lab, files, steps).flatMap((path) =>
-      archives.length > 0 && files.has(path) ? firstSeenMs(lab, path) : [],
-    ),
-  )
-  const newestMs = Math.max(0, ...times)
-  return newestMs > 0 ? { newestFile: clockTimeOf(newestMs) } : {}
+  // A zip has the time that the student's clock showed, which is unpacked as a time of this machine's zone. A tar has UTC.
+  const offsetMs = /\.zip$/i.test(archive) ? -new Date(modifiedMs).getTimezoneOffset() * 60_000 : 0
+  const clockMs = modifiedMs + offsetMs
+  const isLater = clockMs > submittedMsOf(upload) + CLOCK_SLACK_MS
+  return isLater ? { changedAfterwards: new Date(clockMs).toISOString().slice(0, 16) } : {}
 }
 
 /** The files of the graded steps, with their helpers. */
@@ -252,13 +220,4 @@ function judgedPaths(lab: Lab, files: ChosenFiles, steps: readonly string[] | un
   if (!steps) return [...files.keys()]
   const graded = lab.steps.filter(({ id }) => steps.includes(id))
   return graded.flatMap((step) => [...step.files, ...helpersOf(step, lab, files)])
-}
-
-/** A zip has the time that the student's clock showed, which is unpacked as a time of this machine's zone. */
-function clockMsOf(modifiedMs: number): number {
-  return modifiedMs - new Date(modifiedMs).getTimezoneOffset() * 60_000
-}
-
-function clockTimeOf(modifiedMs: number): string {
-  return new Date(clockMsOf(modifiedMs)).toISOString().slice(0, 16)
 }

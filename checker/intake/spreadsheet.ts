@@ -94,7 +94,13 @@ export function readTable(file: string): Table {
   const bytes = readFileSync(file)
   const text = decodeValidText(bytes, file, HOW_TO_SAVE)
   // A table with a byte-order mark keeps one, for Excel. UTF-16 becomes UTF-8, which platforms require.
-  return new Table(text, !Buffer.from(text).equals(bytes))
+  const table = new Table(text, !Buffer.from(text).equals(bytes))
+  if (table.indexOf('End-of-Line Indicator') === -1) return table
+  throw new Error(
+    `${file} is a gradebook of Brightspace, whose files the checker does not read. Put each student's work into a ` +
+      'folder that is named after their id. Instead of the gradebook, name a roster: a CSV file with the columns id ' +
+      'and name. You can then copy the points from grades.csv.',
+  )
 }
 
 /**

@@ -106,7 +106,8 @@ async function unpackZip(archive: string, target: Target): Promise<void> {
       const content = await zip.openReadStreamPromise(entry)
       // An error before the first read is still reported to the reader.
       content.on('error', () => {})
-      await target.file(path, content, entry.getLastModDate())
+      // Every zip has the time of the student's clock. Only some also have one in UTC.
+      await target.file(path, content, entry.getLastModDate({ forceDosFormat: true }))
     }
   }
 }

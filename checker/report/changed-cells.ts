@@ -27,8 +27,7 @@ export function compareCells(history: History, { cells, grades, steps }: GradedR
     const row = grade && { grade, final: finalGrade(grade, decided) }
     if (!row || !hasGrade(row) || isExcusedIn(text)) continue
     const value = pointsInCell(row.final, cell.maximum)
-    const isOurs =
-      isZeroForMissing || [...written.values, value].some((each) => explains(each, cell, row.final.maxPoints))
+    const isOurs = isZeroForMissing || [...written.values, value].some((each) => explains(each, cell))
     // An export from before the change by hand must not undo that change.
     const foreign = isOurs ? written.kept : text
     if (foreign !== undefined && accepted.has(tokenFor('keep', key, foreign))) {
@@ -60,14 +59,12 @@ function tokenFor(answer: string, key: string, text: string): string {
   return tokenOf(answer, [key, numberIn(text) ?? text])
 }
 
-/** True if the cell has no grade, or has this value as a platform may have rounded it. */
-function explains(value: number, { text, maximum }: Cell, maxPoints: number): boolean {
+/** True if the cell has no grade, or has this value, rounded to the cell's decimals. A whole number may be a raised grade. */
+function explains(value: number, { text }: Cell): boolean {
   const shown = numberIn(text)
   if (shown === undefined) return !GRADE_AS_TEXT.test(text)
   const halfOfLastDigit = (number: string) => 0.5 / 10 ** (number.split(/[.,]/)[1]?.length ?? 0)
-  // "67" or "67.00" of 100 may be a rounded 66.67, but "7" of 10 is more likely a raised 6.67.
-  const padded = Math.min(halfOfLastDigit(String(shown)), (maximum?.value ?? maxPoints) / 200)
   const digits = withoutGrouping(text)
-  const tolerance = Math.max(0.01, padded, /[.,]/.test(digits) ? halfOfLastDigit(digits) : 0)
+  const tolerance = Math.max(0.01, /[.,]/.test(digits) ? halfOfLastDigit(digits) : 0)
   return Number(Math.abs(shown - value).toFixed(3)) <= tolerance
 }

@@ -7,8 +7,8 @@
 
 import { resolve } from 'node:path'
 import { finalGrade, finalSteps } from '../grade/final-grade.ts'
+import { isFromCanvas } from '../grade/late-days.ts'
 import { fileNameOf, openStore } from '../grade/store.ts'
-import { isFromMoodle } from '../intake/owners.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
 import type { Isolation } from '../judge/sandbox/isolate.ts'
 import type { Decisions } from '../shared/decisions.ts'
@@ -120,12 +120,10 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
   const namesOf = (isMeant: (row: ClassRow) => boolean) => rows.filter(isMeant).map(({ grade }) => nameOf(grade))
   const ids = new Set(students.map(({ id }) => id))
   const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id) && !missing.some((each) => each.id === id)
-  const hasNoTime = ({ grade: { id, submitted, entry }, grade, final }: ClassRow) => {
+  const hasNoTime = ({ grade: { id, submitted }, grade, final }: ClassRow) => {
     if (final.questions.length > 0) return false
     const own = decisions.students?.[id]
-    // Canvas has no times, but marks late submissions.
-    const isFromCanvas = entry !== undefined && !isFromMoodle(grade)
-    return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas && !grade.late
+    return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas(grade) && !grade.late
   }
   const owned = Object.keys(decisions.owners ?? {})
   const leftOut = owned.filter((key) => decisions.owners![key]!.length === 0)
@@ -144,7 +142,10 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
       'Only in earlier runs, and not counted here',
       roster.length > 0 ? [] : earlier.filter(isAbsent).map(nameOf),
     ),
-    ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
+    ...sentence(
+      'Without a time of submission, so counted as on time',
+      decisions.collected_at_deadline ? namesOf(hasNoTime) : [],
+    ),
     ...sentence(
       'The gradebook keeps its own points, which the reports do not show, for',
       namesOf(({ grade }) => decisions.keptCells?.has(grade.id) === true),

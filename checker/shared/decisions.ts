@@ -25,6 +25,8 @@ export interface Decisions {
   /** The zone in which a time without an offset is read, such as `Europe/Berlin`. */
   readonly time_zone?: string
   readonly late?: { readonly free_days?: number; readonly percent_per_day?: number }
+  /** Uploads without a time of submission are on time, unless a student has `late_days`. */
+  readonly collected_at_deadline?: boolean
   /** By lab (`3`) or step (`3.4`). */
   readonly weights?: Readonly<Record<string, number>>
   /** Steps that count on top. */

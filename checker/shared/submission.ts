@@ -23,8 +23,6 @@ export interface Student extends Owner {
   readonly due?: string
   /** The time of the upload's newest file, if that is clearly after the time in Moodle's worksheet. */
   readonly changedAfterwards?: string
-  /** For an archive without a time of submission: the time of its newest judged file. */
-  readonly newestFile?: string
   /** True if the upload is from Moodle, and the worksheet has no time for it. */
   readonly isNotInWorksheet?: true
   /** True if the id is from the submission itself. It must never replace the submission of another student. */

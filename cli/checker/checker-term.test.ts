@@ -249,7 +249,13 @@ it.each([
   expect(await week(2, '6.1', { bob: RIGHT })).toEqual(['', '100', 'EX', ''])
   expect(await week(3, '3.5', { [team]: RIGHT, who: RIGHT })).toEqual(['100', '', team === 'ann' ? '' : '100', ''])
   expect(printed).toContain('owners: { "k8s-3-who": ID }')
-  expect(await week(3, '3.5', {}, '--overrides', put('3.yaml', LATE + decisions))).toEqual(['100', '', '100', '90'])
+  const onTime = 'collected_at_deadline: true\n'
+  expect(await week(3, '3.5', {}, '--overrides', put('3.yaml', LATE + onTime + decisions))).toEqual([
+    '100',
+    '',
+    '100',
+    '90',
+  ])
 })
 
 it('Blackboard', async () => {

@@ -145,24 +145,26 @@ describe('decisions', () => {
   })
 })
 
-describe('a zip without a time of submission', () => {
-  const DUE = 'steps: 3.1\nroster: class.csv\ndue: 2026-03-01T23:59\nlate: { percent_per_day: 10 }\n'
+it('holds back uploads without a time of submission, and asks once for the class', async () => {
+  const file =
+    'submissions: [zips]\nsteps: 3.1\nroster: class.csv\ndue: 2026-03-01T23:59\nlate: { percent_per_day: 10 }\n'
+  put({ 'zips/4711.zip': zip('2026-02-27T10:00'), [`zips/4712/${FILE}`]: RIGHT })
+  await grade(file)
+  expect(points()).toEqual({ 4711: '', 4712: '' })
+  expect(printed.match(/collected_at_deadline: true/g)).toHaveLength(1)
+  await grade(`${file}collected_at_deadline: true\nstudents: { "4712": { late_days: 1 } }`)
+  expect(points()).toEqual({ 4711: '10', 4712: '9' })
+})
 
-  it('is a question if its files are over twelve hours newer than the deadline', async () => {
-    put({ 'zips/4711.zip': zip('2026-03-02T11:00'), 'zips/4712.zip': zip('2026-03-02T13:00') })
-    await grade(`submissions: [zips]\n${DUE}`)
-    expect(points()).toEqual({ 4711: '10', 4712: '' })
-    const [answer] = /students: .*late_days: 1.*/.exec(printed)!
-    await grade(`submissions: [zips]\n${DUE}${answer}`)
-    expect(points()).toEqual({ 4711: '10', 4712: '9' })
-  })
+it('refuses a gradebook of Brightspace by name', async () => {
+  put({ 'grades.csv': 'OrgDefinedId,Username,Week 1 Points Grade,End-of-Line Indicator\n#4711,#ann.lee,,#\n' })
+  await expect(grade(`${WEEK}gradebook: grades.csv`)).rejects.toThrow(/Brightspace.*roster/s)
+})
 
-  it('is not late because of a mailed correction, unless that is all there is', async () => {
-    const late = zip('2026-03-06T10:00', `${RIGHT} now`)
-    put({ 'downloads/4711.zip': zip('2026-02-27T10:00'), '4711.zip': late, '4712.zip': late })
-    await grade(`submissions: [downloads, 4711.zip, 4712.zip]\n${DUE}`)
-    expect(points()).toEqual({ 4711: '10', 4712: '' })
-  })
+it("takes the folders of two labs for one upload in an autograder's format", async () => {
+  put({ 'upload/lab1-src/raft/commit.ts': RIGHT, 'upload/lab3-src/queue.ts': RIGHT })
+  expect(await run(at('upload'), '--step', '3.1', '--format', 'gradescope')).toBe(0)
+  expect(printed).toMatch(/"score": ?10\b/)
 })
 
 describe("a roster of the teacher's own", () => {

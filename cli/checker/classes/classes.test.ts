@@ -79,10 +79,11 @@ async function run(...args: string[]): Promise<void> {
   await main([...args, '--out', join(place, 'results'), '--trust'], STAND_INS)
 }
 
-function decisionsOf({ partner, decision }: Week, dueDay: number): string[] {
+function decisionsOf({ partner, decision }: Week, dueDay: number, { platform }: Story): string[] {
   return [
     `due: 2026-01-${dueDay}T23:59+00:00`,
     `late: { percent_per_day: ${PERCENT_PER_DAY} }`,
+    platform === 'none' ? 'collected_at_deadline: true' : '',
     partner === 'no pair' ? '' : 'groups: [["101", "102"]]',
     decision === 'double weight' ? 'weights: { "3.4": 2 }' : '',
     decision === 'bonus' ? 'bonus: ["3.4"]' : '',
@@ -135,6 +136,10 @@ function answersAbout(student: number, { told, number }: Assignment): string[] {
   const { id, first } = PEOPLE[student]!
   const week = told.weeks[number]!
   if (printed.includes(`owners: { "${first} fixed"`)) return [`owners: { "${first} fixed": "${id}" }`]
+  if (printed.includes('collected_at_deadline: true')) {
+    const days = daysLate(told.platform, week, student)
+    return ['collected_at_deadline: true', ...(days > 0 ? [`students: { "${id}": { late_days: ${days} } }`] : [])]
+  }
   const offered = [...printed.matchAll(/(To .+):\n\s*(.+)/g)].filter(([, , line]) => line!.includes(`{ "${id}": {`))
   return offered.flatMap(([, label, line]) => {
     if (line!.includes('late_days')) {
@@ -247,12 +252,12 @@ async function pullLaterWork(firstWeek: Assignment): Promise<void> {
 
 async function gradeWeek(told: Story, number: number, lastWeek: Assignment | undefined): Promise<Assignment> {
   const week = told.weeks[number]!
-  const own = { told, number, file: `week-${number}.yaml`, decisions: decisionsOf(week, 10 + 7 * number) }
+  const own = { told, number, file: `week-${number}.yaml`, decisions: decisionsOf(week, 10 + 7 * number, told) }
   const oldLateDays = lastWeek?.decisions.filter((line) => line.includes('late_days')) ?? []
   const written = {
     'a new file': own,
-    'the old file': { ...own, file: 'week-0.yaml', decisions: decisionsOf(week, 10) },
-    'a copy': { ...own, decisions: decisionsOf(week, 10) },
+    'the old file': { ...own, file: 'week-0.yaml', decisions: decisionsOf(week, 10, told) },
+    'a copy': { ...own, decisions: decisionsOf(week, 10, told) },
     'a copy with the new deadline': { ...own, decisions: [...own.decisions, ...oldLateDays] },
   }[lastWeek ? told.secondDecisions : 'a new file']
   const cells = await grade(written)

@@ -618,7 +618,7 @@ describe('inputs that disagree', () => {
     [LATE, 'No deadline is known'],
     [DUE.replace('2026', '2025'), 'makes 2 of 2 students late'],
     [DUE.replace('2026', '2027'), 'over half a year'],
-    [`${DUE}\nroster: own.csv`, 'only the times of the roster count'],
+    [`${DUE}\nroster: own.csv\ncollected_at_deadline: true`, 'only the times of the roster count'],
   ])('raise one question, which its answer settles: %j', async (line, cause) => {
     fromMoodle()
     put('hidden/3-3/a.test.ts', '')
@@ -657,7 +657,7 @@ describe('inputs that disagree', () => {
     put('week.yaml', FILE)
     await run()
     annAndBob(RIGHT, 2)
-    exportCells({ 101: '33.30', 102: '90' })
+    exportCells({ 101: '33.3', 102: '90' })
     expect(await run()).toEqual({ 101: '15', 102: '?' })
     add(answer("To keep the gradebook's points"))
     for (const cell of ['90', '33.33', '']) {
@@ -666,6 +666,17 @@ describe('inputs that disagree', () => {
       expect([writtenCells(), questions()]).toEqual([['100', '90'], []])
     }
   })
+
+  it.each(['33', '33.00'])(
+    'include a grade of 33.33 that has become %s, as the teacher may have done that',
+    async (cell) => {
+      annAndBob(WRONG, 1)
+      put('week.yaml', FILE)
+      await run()
+      exportCells({ 101: cell })
+      expect((await run())[101]).toBe('?')
+    },
+  )
 
   it('include points in the cell of an excused student', async () => {
     annAndBob(RIGHT, 1)
