@@ -30,7 +30,7 @@ describe('a typo', { timeout: 0 }, () => {
     [['lab', 'README.md'], 'README.md belongs to no lab', 'Open a file in labs/03-scheduler/src'],
     [['reset', 'x'], 'There is no lab "x"', '  3  Sums'],
     [['lab', '--wach'], "Unknown option '--wach'", ''],
-    [['laboratory'], 'There is no command "laboratory"', 'lab, hint'],
+    [['laboratory'], 'There is no command "laboratory"', 'lab, guide, hint'],
   ])('(%s) prints the possible names, without a stack trace, with exit code 2', async (args, message, list) => {
     const { exitCode, stderr } = await runCommand(args, small.root)
     expect(stderr).toContain(message)

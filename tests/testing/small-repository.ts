@@ -47,8 +47,10 @@ const PLUS = ADD.replaceAll('3.1', '3.2').replaceAll('add', 'plus')
 /** @param withKit false for tests that run no commands in it, because copying the kit takes time */
 export function createSmallRepository(withKit = true): SmallRepository {
   const root = createFolderWithPackages('small-repository-', join(repositoryRoot, 'node_modules'))
+  // The chapters of the lessons are about the real labs.
+  const filter = (path: string) => path !== join(repositoryRoot, 'extras/lessons/chapters')
   for (const path of COPIED) {
-    if (withKit) cpSync(join(repositoryRoot, path), join(root, path), { recursive: true })
+    if (withKit) cpSync(join(repositoryRoot, path), join(root, path), { recursive: true, filter })
     else writeFiles(root, { [path.includes('.') ? path : `${path}/empty`]: '' })
   }
   writeFiles(root, {
