@@ -8,8 +8,8 @@ import { gitHubAnchorOf, type Lab } from '#course/catalog.ts'
 import { LAB_OF } from '#loading/lab-of.ts'
 import { SHOP_MANIFEST } from '../../kit/examples/shop/releases.ts'
 
-/** These files exist only once a learner has begun a lesson. */
-const CREATED_LATER = ['labs/lesson-record.json', SHOP_MANIFEST]
+/** These files exist only in an edition, or once a learner has begun a lesson. */
+const CREATED_LATER = ['kit/edition.json', 'labs/lesson-record.json', SHOP_MANIFEST]
 
 export interface PageWorld {
   readonly root: string
