@@ -65,7 +65,7 @@ it('leaves a guide to a pager that works', async () => {
 
 it('says what to do if the name of a folder breaks the tests', () => {
   const cli = posix.join(folder, 'course', 'cli')
-  for (const path of ['cli', 'kit/loading', 'kit/core/system', 'package.json']) {
+  for (const path of ['cli', 'extras/list.mjs', 'kit/loading', 'kit/core/system', 'package.json']) {
     cpSync(posix.join(repositoryRoot, path), posix.join(folder, 'course', path), { recursive: true })
   }
   const { status, stderr } = spawnSync(process.execPath, [posix.join(cli, 'start.mjs'), 'lab', '3'], {

@@ -57,7 +57,7 @@ it.each(['--step 5.4', '--step=5.4', '-t 5.4', '03-scheduler'])('npm test -- %s 
 it('an unknown flag is refused before packages are installed', () => {
   const root = mkdtempSync(join(tmpdir(), 'test-flags-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
-  for (const path of ['package.json', 'kit/loading', 'kit/core/system', 'cli']) {
+  for (const path of ['package.json', 'kit/loading', 'kit/core/system', 'cli', 'extras/list.mjs']) {
     copyWithoutJunk(join(repositoryRoot, path), join(root, path))
   }
   const args = ['cli/start.mjs', 'test', '--lab', '3']

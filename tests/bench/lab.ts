@@ -9,23 +9,14 @@ import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { $ } from 'zx'
 import { readCatalog } from '#course/catalog.ts'
+import { KIT_FOLDERS } from '#kit/kit-folders.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
 import { benchDirectory } from './stand.ts'
 import { measureSteps } from './step-waits.ts'
 
 const LAB = 3
-const COPIED = [
-  'kit',
-  'labs',
-  'solutions',
-  'checker',
-  'cli',
-  'package.json',
-  'package-lock.json',
-  'tsconfig.json',
-  'vitest.config.ts',
-]
+const COPIED = [...KIT_FOLDERS, 'package.json', 'package-lock.json', 'tsconfig.json', 'vitest.config.ts']
 
 export const lab: Benchmark = {
   name: 'lab',

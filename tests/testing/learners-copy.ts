@@ -1,23 +1,15 @@
 /** A copy of the kit as a new learner may have it: its path has a space and an accent, and every folder has junk. */
+
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { extname, join, relative } from 'node:path'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
+import { KIT_FOLDERS } from '#kit/kit-folders.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { writeFiles } from '#kit/system/file-tree.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 
-const COPIED = [
-  'kit',
-  'labs',
-  'solutions',
-  'checker',
-  'cli',
-  'extras',
-  'package.json',
-  'package-lock.json',
-  'tsconfig.json',
-]
+const COPIED = [...KIT_FOLDERS, 'package.json', 'package-lock.json', 'tsconfig.json']
 /** No command of a learner needs these, and to copy a file is slow on some systems. */
 const LEFT_OUT = /^(kit|checker|cli|extras)\/.*\.test\.ts$/
 /** npm's record of the installed packages. Without it, the first command would install them again. */
