@@ -20,18 +20,18 @@ it.each(['taints', '--quick', '--bail=1'])('--slow is refused together with %s',
   expect(() => parseTestArguments(['--slow', word])).toThrow('--slow runs all slow tests')
 })
 
-it.each(['--part pages --all --share 2/4', '--all --share=2/4 --part=pages'])('%s chooses some files', (words) => {
+it.each(['--part site --all --share 2/4', '--all --share=2/4 --part=site'])('%s chooses some files', (words) => {
   expect(describeUnknownFlag(words.split(' '))).toBeUndefined()
-  const expected = { isWhole: true, part: 'pages', share: { number: 2, count: 4 }, filter: [] }
+  const expected = { isWhole: true, part: 'site', share: { number: 2, count: 4 }, filter: [] }
   expect(parseTestArguments(words.split(' '))).toMatchObject(expected)
 })
 
 it.each([
   ['--part page', 'There is no part "page". The parts are course, components,'],
   ['--part', 'There is no part ""'],
-  ['--part pages --part checker', 'Give --part only once'],
-  ['--part pages editor', 'choose the files themselves'],
-  ['--part pages --quick', 'choose the files themselves'],
+  ['--part site --part checker', 'Give --part only once'],
+  ['--part site editor', 'choose the files themselves'],
+  ['--part site --quick', 'choose the files themselves'],
   ['--all --share 5/4', '"5/4" is not a share'],
   ['--sampled --share 1/4', '--share divides a run with --all'],
 ])('%s is refused', (words, message) => {
