@@ -10,6 +10,8 @@
  * `restore [COPY]`: gives a stopped cluster the objects that it had before your code of lab 1, 2 or 4 ran. Without a name,
  * it takes the newest copy. The present data is set aside. If you have other clusters than "default", it needs --name.
  *
+ * `restore FILE`: does the same with the objects in a file of "etcdctl snapshot save".
+ *
  * `clean NAME`: removes a Docker volume or network that was left behind when you deleted a cluster's folder. "npm run
  * doctor" lists them.
  *
@@ -93,7 +95,7 @@ interface Subcommand {
 /** `up` is a command of its own, and `run` passes its flags on. */
 const SUBCOMMANDS = new Map<string, Subcommand>([
   ['down', { options: ['delete-data'], run: down }],
-  ['restore', { operand: 'copy', isOperandOptional: true, run: restore }],
+  ['restore', { operand: 'copy or file', isOperandOptional: true, run: restore }],
   ['clean', { operand: 'volume or network', run: (_flags, name) => clean(name) }],
   ['adopt', { operand: 'volume', run: adopt }],
   ['status', { options: ['json'], run: status }],

@@ -1,11 +1,15 @@
-/** `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1, 2 or 4 ran. */
+/**
+ * `npm run cluster -- restore`: goes back to a copy of etcd's data that was made before the learner's lab 1, 2 or 4 ran, or
+ * that a restore has set aside. For a snapshot's file, see `restore-file.ts`.
+ */
+import { existsSync } from 'node:fs'
 import { forgetAccepted } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, clusterDirectory, deleteCommand } from '#cluster/data/cluster-directory.ts'
-import { dateOfCopy, isSetAside, type RestoreResult, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
+import { dateOfCopy, isCopyName, isSetAside, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
 import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { volumeOf } from '#cluster/host/host-volume.ts'
-import { runChoreOnData } from '#cluster/host/volume-data.ts'
+import { restoreCopyInVolume, volumeOfLastStart } from '#cluster/host/volume-data.ts'
 import { handOverCluster } from '#cluster/operations/hand-over-cluster.ts'
 import { describeHolder, lockCluster } from '#cluster/processes/cluster-lock.ts'
 import { demandRightsFor } from '#cluster/processes/rights.ts'
@@ -13,10 +17,13 @@ import { orphanedComponents } from '#cluster/processes/running-state.ts'
 import { UsageError } from '#terminal/usage-error.ts'
 import { demandName } from './demand-name.ts'
 
-/** @param wanted the name of a copy, or empty for the newest one */
+/** @param wanted the path of a snapshot, the name of a copy, or empty for the newest one */
 export async function restore({ name, isNamed }: { name: string; isNamed: boolean }, wanted: string): Promise<void> {
   const directory = clusterDirectory(name)
   if (!isNamed) demandName(`restore ${wanted}`.trim())
+  const isFile = wanted !== '' && !isCopyName(wanted)
+  if (isFile && !existsSync(wanted))
+    throw new UsageError(`There is no file or copy "${wanted}", so nothing has changed.`)
   await demandRightsFor(directory)
   const lock = await lockCluster(directory, 'command')
   const isRunning = () => new UsageError(`The cluster "${name}" is running. Stop it first: ${commandFor(name, 'down')}`)
@@ -26,7 +33,9 @@ export async function restore({ name, isNamed }: { name: string; isNamed: boolea
   }
   try {
     if ((await orphanedComponents(directory)).length > 0) throw isRunning()
-    await restoreCopy(directory, wanted)
+    // That file brings etcd's storage, which other subcommands do not need.
+    if (isFile) await (await import('./restore-file.ts')).restoreFile(directory, wanted)
+    else await restoreCopy(directory, wanted)
   } finally {
     handOverCluster(directory)
     lock.release()
@@ -37,9 +46,9 @@ async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise
   const { name } = directory
   const command = (words: string) => commandFor(name, words)
   const wayBack = readWayBack(directory)
-  const volume = wayBack?.inVolume ? volumeOf(directory) : undefined
-  const { restored, setAside, copies }: RestoreResult = volume
-    ? JSON.parse(await runChoreOnData(createEngineClient(), directory, volume.name, 'restore-etcd', wanted))
+  const volume = wayBack ? wayBack.inVolume && volumeOf(directory)?.name : volumeOfLastStart(directory)
+  const { restored, setAside, copies } = volume
+    ? await restoreCopyInVolume(createEngineClient(), directory, volume, wanted)
     : restoreEtcdData(directory.data, wanted || undefined)
   const others = copies
     .filter((copy) => copy !== restored && copy !== setAside)
@@ -60,8 +69,9 @@ async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise
   if (wayBack) recordWayBack(directory, { ...wayBack, isLatestRun: isSetAside(restored) })
   forgetAccepted(directory)
   console.log(`The cluster "${name}" has its objects of ${dateOfCopy(restored)} again. You can start it now.`)
-  if (isSetAside(restored)) console.log('This data was set aside after your code had run on it, so it may be damaged.')
-  console.log('The files in its volumes have not changed.')
+  if (wayBack && isSetAside(restored))
+    console.log('This data was set aside after your code had run on it, so it may be damaged.')
+  console.log('A restore does not change the files in its volumes.')
   if (setAside)
     console.log(`The data that it had until now is set aside. To undo this: ${command(`restore ${setAside}`)}`)
   if (others.length > 0) console.log(['If this copy is damaged, too, choose another one:', ...others].join('\n'))

@@ -189,9 +189,10 @@ function etcdMember({ directory, layout, small }: ComponentOptions, member: Memb
       `https://127.0.0.1:${member.clientPort}`,
       '--listen-peer-urls',
       peerUrl(member),
-      // The id of the etcd cluster follows from this list, so a member without data must get the original one.
       '--initial-cluster',
       founders?.join(',') ?? members,
+      // If any member has data, one without data must join it. Two empty members could otherwise elect one of themselves.
+      ...(founders ? ['--initial-cluster-state', 'existing'] : []),
       // A port that another program has taken since the last start was replaced.
       '--current-cluster',
       members,

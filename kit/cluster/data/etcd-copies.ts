@@ -2,7 +2,12 @@
  * Copies of the data of all etcd members, in `data/etcd-copies/<time>/`. No member may run while one is made or restored.
  * Nothing here reads the data, so it works whatever the learner's code has written.
  *
- * Guarantee: a copy gets its name only when it is complete, and a restore deletes nothing.
+ * Guarantees: a copy gets its name only when it is complete, and a restore deletes nothing. A restore that is killed has
+ * either changed nothing, or is completed by `finishRestore`. The name of the new data's folder says how far it has come:
+ *
+ *     draft                 It is being written, and may be incomplete.
+ *     waiting-for-<name>    It is complete. The present members are moving to the copy <name>.
+ *     arriving              They are gone, and the new members are moving to their place.
  */
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,9 +28,15 @@ export interface RestoreResult {
 const NEWEST_KEPT = 2
 const COPY_NAME = /^(\d{4}-\d\d-\d\d)-(\d\d)(\d\d)(\d\d)(-set-aside)?$/
 const SET_ASIDE = '-set-aside'
+const WAITING = 'waiting-for-'
+const ARRIVING = 'arriving'
+
+/** In a cluster's data, these patterns of the shell match the folder of a restore that is not finished. */
+export const UNFINISHED_RESTORE = `etcd-copies/${WAITING}* etcd-copies/${ARRIVING}`
 
 /** Returns the copy's name, or undefined if the cluster has no data yet. */
 export function copyEtcdData(data: string, nowMs = Date.now()): string | undefined {
+  finishRestore(data)
   if (membersIn(data).length === 0) return undefined
   const older = automaticCopies(data)
   const name = freeName(data, nowMs, '')
@@ -36,15 +47,42 @@ export function copyEtcdData(data: string, nowMs = Date.now()): string | undefin
 
 /** @param wanted the name of a copy. Default: the newest one that a start has made */
 export function restoreEtcdData(data: string, wanted?: string, nowMs = Date.now()): RestoreResult {
+  finishRestore(data)
   const restored = wanted ?? automaticCopies(data).at(-1)
   if (!restored || !listCopies(data).includes(restored)) return { copies: listCopies(data) }
-  // This comes first, because it is the step that a full disk stops.
-  const draft = copyToDraft(data, folderOfCopy(data, restored))
-  const setAside = membersIn(data).length > 0 ? freeName(data, nowMs, SET_ASIDE) : undefined
-  if (setAside) moveMembers(data, folderOfCopy(data, setAside))
-  moveMembers(draft, data)
-  rmSync(draft, { recursive: true })
+  const setAside = replaceEtcdData(data, folderOfCopy(data, restored), nowMs)
   return { restored, setAside, copies: listCopies(data) }
+}
+
+/** Gives the cluster a copy of the members in this folder. Returns the name of the data that it has set aside, if any. */
+export function replaceEtcdData(data: string, folder: string, nowMs = Date.now()): string | undefined {
+  finishRestore(data)
+  // This comes first, because it is the step that a full disk stops.
+  const draft = copyToDraft(data, folder)
+  const hasData = membersIn(data).length > 0
+  const setAside = freeName(data, nowMs, SET_ASIDE)
+  renameSync(draft, folderOfCopy(data, WAITING + setAside))
+  finishRestore(data)
+  return hasData ? setAside : undefined
+}
+
+/** Call this before the members' data is used. Returns whether there was a restore to finish. */
+export function finishRestore(data: string): boolean {
+  const [waiting] = namesIn(folderOfCopy(data), new RegExp(`^${WAITING}`))
+  const arriving = folderOfCopy(data, ARRIVING)
+  if (waiting) {
+    moveMembers(data, folderOfCopy(data, waiting.slice(WAITING.length)))
+    renameSync(folderOfCopy(data, waiting), arriving)
+  }
+  if (!existsSync(arriving)) return false
+  moveMembers(arriving, data)
+  rmSync(arriving, { recursive: true })
+  return true
+}
+
+/** Moves the members' folders to a copy, and leaves the cluster without data. */
+export function setAsideMembers(data: string): void {
+  moveMembers(data, folderOfCopy(data, freeName(data, Date.now(), SET_ASIDE)))
 }
 
 /** @param copies the oldest first */
@@ -55,6 +93,11 @@ export function outdatedCopies(copies: readonly string[]): string[] {
 /** "2030-01-31-235900" */
 export function nameOfTime(timeMs: number): string {
   return new Date(timeMs).toISOString().slice(0, 19).replace('T', '-').replaceAll(':', '')
+}
+
+/** Whether these words have the form of a copy's name. */
+export function isCopyName(words: string): boolean {
+  return COPY_NAME.test(words)
 }
 
 /** Whether this is data that a restore has replaced, and no copy from the time before the learner's code ran. */
@@ -80,8 +123,9 @@ function automaticCopies(data: string): string[] {
   return listCopies(data).filter((name) => !isSetAside(name))
 }
 
-function membersIn(folder: string): string[] {
-  return namesIn(folder, /^etcd-\d$/)
+/** The names of the members' folders. `member` is what `etcdctl snapshot restore` writes into its `--data-dir`. */
+export function membersIn(folder: string): string[] {
+  return namesIn(folder, /^(etcd-\d|member)$/)
 }
 
 function namesIn(folder: string, pattern: RegExp): string[] {
@@ -111,6 +155,8 @@ function removeWriterMarks(member: string): void {
 }
 
 function moveMembers(from: string, to: string): void {
-  mkdirSync(to, { recursive: true, mode: 0o700 })
-  for (const member of membersIn(from)) renameSync(join(from, member), join(to, member))
+  for (const member of membersIn(from)) {
+    mkdirSync(to, { recursive: true, mode: 0o700 })
+    renameSync(join(from, member), join(to, member))
+  }
 }

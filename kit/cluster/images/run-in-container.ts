@@ -2,6 +2,7 @@
 import { text } from 'node:stream/consumers'
 import type Dockerode from 'dockerode'
 import { ROTATED_LOG } from '#kubelet/given/docker/docker-logs.ts'
+import { type ImageFile, tarStream } from './root-filesystem.ts'
 import { withinLimit } from './time-limit.ts'
 
 export interface ContainerCommand {
@@ -9,6 +10,8 @@ export interface ContainerCommand {
   readonly command: readonly string[]
   readonly label: Readonly<Record<string, string>>
   readonly capabilities?: readonly string[]
+  /** It gets these files before it starts, by their paths in it. */
+  readonly files?: ReadonlyMap<string, ImageFile> | undefined
   /** What it may use of the engine's machine. */
   readonly access?: Pick<Dockerode.HostConfig, 'Binds' | 'Mounts' | 'NetworkMode' | 'SecurityOpt'>
   readonly limits?: Pick<Dockerode.HostConfig, 'CpuShares' | 'CpuQuota' | 'CpuPeriod' | 'Memory' | 'MemorySwap'>
@@ -36,6 +39,9 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
     },
   })
   try {
+    if (options.files) {
+      await container.putArchive(tarStream(options.files) as unknown as NodeJS.ReadableStream, { path: '/' })
+    }
     await container.start()
     const ended: Promise<{ StatusCode: number }> = container.wait()
     const failure = `"${options.command[0]}" in a container of the image ${options.image} did not end`

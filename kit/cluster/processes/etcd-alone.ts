@@ -8,6 +8,7 @@
 import { mkdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { refuseForeignData, refuseRealDatabase } from '#etcd/given/server/foreign-data.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { describeProcess, type Lock, lockFolder } from '#kit/system/folder-lock.ts'
 import { waitUntil } from '#kit/system/wait-until.ts'
@@ -57,6 +58,8 @@ export async function startEtcdAlone(options: EtcdAloneOptions) {
 async function startMembers(options: EtcdAloneOptions, record: EtcdRecord, lock: Lock) {
   const { dataDirectory } = options
   const members = membersOf(record, dataDirectory)
+  refuseRealDatabase(dataDirectory)
+  for (const member of members) refuseForeignData(member.dataDirectory)
   for (const { clientUrl, peerUrl } of members) await checkPorts([clientUrl, peerUrl])
   // This reads the certificates, so a wrong path is refused before it is recorded.
   const client = await clientOf(members, record)

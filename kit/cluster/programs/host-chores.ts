@@ -4,11 +4,12 @@
  * `prepare` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST DATA`
  * removes the cluster when its starter is gone. `remove-secrets DATA` removes only the files of pods' Secrets and tokens.
  * `check-pods PLACE` runs the test pod. Its argument and its result are JSON.
- * `copy-etcd DATA` and `restore-etcd DATA COPY` print the results of the functions in ../data/etcd-copies.ts.
+ * `copy-etcd DATA`, `restore-etcd DATA COPY`, `replace-etcd DATA FOLDER` and `finish-restore DATA` call the functions in
+ * ../data/etcd-copies.ts, and print their results.
  */
 
 import { describeError } from '#kit/contracts/log.ts'
-import { copyEtcdData, restoreEtcdData } from '../data/etcd-copies.ts'
+import { copyEtcdData, finishRestore, replaceEtcdData, restoreEtcdData } from '../data/etcd-copies.ts'
 import { removeSecretsInFolder } from '../data/pod-secrets.ts'
 import { createEngineClient } from '../engine/engine-client.ts'
 import { switchToLegacyIptables } from '../engine/iptables-backend.ts'
@@ -30,6 +31,8 @@ try {
   else if (chore === 'remove-secrets') await removeSecretsInFolder(args[0])
   else if (chore === 'copy-etcd') console.log(copyEtcdData(args[0]) ?? '')
   else if (chore === 'restore-etcd') console.log(JSON.stringify(restoreEtcdData(args[0], args[1] || undefined)))
+  else if (chore === 'replace-etcd') console.log(replaceEtcdData(args[0], args[1]) ?? '')
+  else if (chore === 'finish-restore') console.log(finishRestore(args[0]))
   else await cleanUp(...args)
 } catch (error) {
   console.error(describeError(error))

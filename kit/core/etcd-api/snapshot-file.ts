@@ -70,6 +70,7 @@ async function digestOf(pieces: readonly Buffer[]): Promise<Buffer> {
  */
 export function readSnapshotFile(bytes: Buffer): SnapshotContents {
   const buckets = readBoltFile(checkedFile(bytes))
+  if (!buckets.has('key')) throw new Error('this bbolt file is not from etcd: it has no bucket "key"')
   const items = (name: string) => buckets.get(name) ?? []
   const meta = new Map(items('meta').map(({ key, value }) => [key.toString(), value]))
   // A compaction that was begun holds, though etcd may not have swept yet.
@@ -93,7 +94,12 @@ export function readSnapshotFile(bytes: Buffer): SnapshotContents {
 
 /** The database, if its digest is right. A copy of a running etcd's file has none: its length is a multiple of 512. */
 function checkedFile(bytes: Buffer): Buffer {
-  if (bytes.length % 512 !== DIGEST_BYTES) return bytes
+  if (bytes.length % 512 === 0) return bytes
+  if (bytes.length % 512 !== DIGEST_BYTES) {
+    // If this is not a database at all, that is the better message.
+    readBoltFile(bytes)
+    throw new Error('the snapshot file is damaged: it does not end with a whole SHA-256')
+  }
   const file = bytes.subarray(0, -DIGEST_BYTES)
   if (!sha256(file).equals(bytes.subarray(-DIGEST_BYTES))) {
     throw new Error('the snapshot file is damaged: its content does not match the SHA-256 at its end')

@@ -14,6 +14,7 @@ import { currentPeerUrls, DEFAULT_TOKEN } from './server/cluster.ts'
 import type { MemberAttributes } from './server/command.ts'
 import { Engine } from './server/engine.ts'
 import type { EngineOptions } from './server/engine-options.ts'
+import { refuseForeignData } from './server/foreign-data.ts'
 import { startGrpcServer } from './server/grpc-server.ts'
 import { holdPorts } from './server/hold-ports.ts'
 import { beginWithSnapshot } from './server/initial-snapshot.ts'
@@ -100,6 +101,7 @@ async function startWithPorts(options: MemberOptions, releasePeerPorts: () => vo
 
   const flags: JoiningFlags = { initialClusterState: 'new', initialClusterToken: DEFAULT_TOKEN, ...options }
   const onFatal = options.onFatal ?? (() => {})
+  refuseForeignData(dataDirectory)
   const disk = await takeOver(dataDirectory, onFatal)
   const cluster = await bootstrapCluster(disk, dataDirectory, flags, peerTls)
   if (options.initialSnapshot !== undefined) {
