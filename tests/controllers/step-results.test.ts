@@ -1,5 +1,5 @@
 /** Given code understands every result that the tests of a step accept, and not only those of our solution. */
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { reconcileGarbage } from '#controllers/garbage/collect.ts'
 import { reconcileCronJob, SCHEDULED } from '#controllers/given/cron-job/reconcile.ts'
 import { startGarbageCollector } from '#controllers/given/garbage/controller.ts'
@@ -8,16 +8,13 @@ import { startNamespaceController } from '#controllers/given/namespaces/controll
 import { startTaintEvictionController } from '#controllers/given/nodes/controllers.ts'
 import { reconcileNode } from '#controllers/given/nodes/reconcile.ts'
 import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
-import { startVolumeBinder } from '#controllers/given/volumes/controller.ts'
 import { together } from '#controllers/given/writes.ts'
 import { reconcileNamespace } from '#controllers/namespaces/reconcile.ts'
 import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
 import { podsToDelete } from '#controllers/replicaset/ranking.ts'
-import { afterRelease } from '#controllers/volumes/binding.ts'
 import { cronStep } from '#controllers/workloads/cron-job.ts'
 import { orderedStep } from '#controllers/workloads/stateful-set.ts'
-import type { CoreEvent, CronJob, Job, PersistentVolume, Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
+import type { CronJob, Job, Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
 import type { Decision, Write } from '#kit/contracts/controllers.ts'
 import {
   ago,
@@ -35,7 +32,6 @@ vi.mock('#controllers/garbage/collect.ts', { spy: true })
 vi.mock('#controllers/namespaces/reconcile.ts', { spy: true })
 vi.mock('#controllers/nodes/taints.ts', { spy: true })
 vi.mock('#controllers/replicaset/ranking.ts', { spy: true })
-vi.mock('#controllers/volumes/binding.ts', { spy: true })
 vi.mock('#controllers/workloads/cron-job.ts', { spy: true })
 vi.mock('#controllers/workloads/stateful-set.ts', { spy: true })
 
@@ -148,22 +144,4 @@ it('a Job does not count a pod that it deletes as active, even if the ranking ha
   vi.mocked(podsToDelete).mockReturnValueOnce([{ ...pods[0]! }])
   const { actions } = reconcileJob({ job, pods, backoffMs: 0, nowMs: NOW_MS })
   expect(actions.find((action) => action.do === 'update')).toMatchObject({ object: { status: { active: 1 } } })
-})
-
-it('a volume whose claim exists is not released even by a draft that releases all, and an Event says why', async () => {
-  vi.mocked(afterRelease).mockReturnValue('Delete')
-  onTestFinished(() => void vi.mocked(afterRelease).mockReset())
-  const cluster = await createPartialCluster({ 'kube-controller-manager': managerOf({ binder: startVolumeBinder }) })
-  const shared = { accessModes: ['ReadWriteOnce'], storageClassName: '' }
-  await cluster.client.create(resources.persistentVolumes, {
-    metadata: { name: 'disk' },
-    spec: { ...shared, capacity: { storage: '1Gi' }, hostPath: { path: '/data' } },
-  })
-  await cluster.client.create(resources.persistentVolumeClaims, {
-    metadata: { namespace: 'default', name: 'notes' },
-    spec: { ...shared, resources: { requests: { storage: '1Gi' } } },
-  })
-  await cluster.run(5_000)
-  expect(cluster.list<PersistentVolume>(resources.persistentVolumes)[0]?.status?.phase).toBe('Bound')
-  expect(cluster.list<CoreEvent>(resources.events).map(({ reason }) => reason)).toContain('VolumeFailedDelete')
 })

@@ -61,6 +61,14 @@ export function mentionWayBack(boot: Boot, wayBack: WayBack): void {
   if (runsOurs) recordWayBack(directory, { ...wayBack, isLatestRun: false })
 }
 
+/**
+ * No copy has the files of volumes, so none are deleted while the learner's code may delete their claims by mistake. That
+ * includes the first start after it, in which our controllers act on the objects that it has left.
+ */
+export function mustKeepVolumeFolders(boot: Boot): boolean {
+  return riskyLabs(boot).length > 0 || boot.journal.wayBack?.isLatestRun === true
+}
+
 function labsIn({ labs }: WayBack): string {
   return `${labs.length === 1 ? 'lab' : 'labs'} ${labs.join(' and ')}`
 }

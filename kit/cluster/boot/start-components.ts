@@ -19,12 +19,13 @@ import { startSupervisor } from '../processes/supervisor.ts'
 import type { Boot } from './boot-context.ts'
 import type { HostContainer } from './host-container.ts'
 import type { Machines } from './places/place.ts'
+import { mustKeepVolumeFolders } from './protect-data.ts'
 
 /** The components of a node wait until its container runs, and its kubelet until the runtime has the kit's images. */
 export async function startComponents(boot: Boot, layout: ClusterLayout, machines: Machines): Promise<void> {
   const { host, nodeContainers } = machines
   const { options, directory, journal, texts, controlSocket } = boot
-  const planned = planComponents({ ...options, directory, layout })
+  const planned = planComponents({ ...options, directory, layout, keepsVolumeFolders: mustKeepVolumeFolders(boot) })
   const components = planned.filter(({ program }) => !options.without?.includes(program))
   journal.begin(components)
   forgetCuts(directory)

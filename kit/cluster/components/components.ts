@@ -68,6 +68,8 @@ export interface ComponentOptions {
   readonly wholeRaft?: boolean | undefined
   readonly watch?: boolean | undefined
   readonly cloud?: boolean | undefined
+  /** The files of a deleted volume stay on the disk. */
+  readonly keepsVolumeFolders?: boolean | undefined
 }
 
 /** Each draft of a controller runs then, and the usual 110 pods on each node could use up a laptop's memory. */
@@ -131,6 +133,7 @@ function plan(options: ComponentOptions, { name, program, node }: ListedComponen
         join(directory.pki, 'service-account.key'),
         '--local-volume-dir',
         directory.volumes,
+        ...(options.keepsVolumeFolders ? ['--keep-volume-folders=true'] : []),
         ...(options.small?.includes(4) && !isAllSmall(options.small) ? ['--with-big=true'] : []),
       ])
     case 'cloud-controller-manager':

@@ -37,8 +37,7 @@ export async function startFromFlags(argv: readonly string[], disabled?: readonl
       ? readFileSync(flags.rootCaFile, 'utf8')
       : connection.certificateAuthority,
     localVolumeDirectory: flags.localVolumeDir,
-    // The client of Docker is loaded only when a volume is deleted.
-    removeFolder: async (path) => (await import('../images/delete-data.ts')).deleteFolderOfPods(path),
+    removeFolder: flags.keepVolumeFolders === 'true' ? keepFolder : deleteFolder,
     signingAuthority: signingAuthority(flags.clusterSigningCertFile, flags.clusterSigningKeyFile),
     signingSeconds: millisecondsOf(flags.clusterSigningDuration) / 1000,
     signToken: tokenSigner(flags.serviceAccountPrivateKeyFile),
@@ -52,6 +51,15 @@ export async function startFromFlags(argv: readonly string[], disabled?: readonl
       client.close()
     },
   }
+}
+
+/** The client of Docker is loaded only when a volume is deleted. */
+async function deleteFolder(path: string): Promise<void> {
+  await (await import('../images/delete-data.ts')).deleteFolderOfPods(path)
+}
+
+async function keepFolder(path: string): Promise<void> {
+  createLog('kube-controller-manager').info(`a volume is deleted, but its files stay in ${path}`)
 }
 
 function numberOf(flag: string, text: string): number {
@@ -81,6 +89,7 @@ function readFlags(argv: readonly string[]) {
     'unhealthy-zone-threshold <share>': ['share of failed nodes that makes a zone unhealthy', '0.55'],
     'local-volume-dir <path>':
       'directory for volumes of the storage class `standard`; without it, the class does not exist',
+    'keep-volume-folders [bool]': ['keep the files of such a volume when it is deleted', 'false'],
     'allocate-node-cidrs [bool]': ['assign a pod CIDR to each node without one', 'false'],
     'cluster-cidr <cidr>':
       'CIDR of all pods, for --allocate-node-cidrs; for dual-stack, IPv4 and IPv6, separated by a comma',

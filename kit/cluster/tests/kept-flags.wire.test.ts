@@ -4,13 +4,14 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it, vi } from 'vitest'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { listFiles } from '#kit/system/file-tree.ts'
+import { listFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { eventually } from '#testing/eventually.ts'
 import { createKitFolder } from '#tests/testing/kit-folder.ts'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 
@@ -47,6 +48,25 @@ async function storeSecretAndStop(name: string): Promise<void> {
   await type(0, 'cluster', 'down')
 }
 
+/** The volume's claim is gone, as after a wrong garbage collector has deleted it. */
+async function expectDeletedVolumeToKeepFiles(): Promise<void> {
+  const client = createApiClient(loadKubeconfig(directory.kubeconfig))
+  writeFiles(directory.volumes, [['pvc-1/notes.txt', 'my notes']])
+  await client.create(resources.persistentVolumes, {
+    metadata: { name: 'pvc-1', annotations: { 'pv.kubernetes.io/provisioned-by': 'brain-and-muscle/local-folder' } },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      capacity: { storage: '1Mi' },
+      hostPath: { path: '/notes' },
+      persistentVolumeReclaimPolicy: 'Delete',
+      claimRef: { namespace: 'default', name: 'notes', uid: '1' },
+    },
+  })
+  await eventually(async () => expect((await client.list(resources.persistentVolumes)).items).toEqual([]), 120_000)
+  client.close()
+  expect(existsSync(join(directory.volumes, 'pvc-1', 'notes.txt'))).toBe(true)
+}
+
 it('a cluster keeps its encryption, and refuses starts that conflict with its data', { timeout: 300_000 }, async () => {
   writeFileSync(join(folder.path, 'my keys.json'), JSON.stringify(KEYS))
   await type(0, ...START, '--etcd-members', '1', '--encryption-provider-config', 'my keys.json')
@@ -58,6 +78,7 @@ it('a cluster keeps its encryption, and refuses starts that conflict with its da
   expect(await type(0, ...START, '--mine', '4')).toMatch(
     /keeps --encryption-provider-config 'my keys.json'.*your lab 4 can damage.*npm run cluster -- restore/s,
   )
+  await expectDeletedVolumeToKeepFiles()
   await storeSecretAndStop('second')
   const log = join(directory.data, 'etcd-1')
   const stored = listFiles(log).map((path) => readFileSync(join(log, path), 'latin1'))

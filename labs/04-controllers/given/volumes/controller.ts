@@ -11,7 +11,7 @@ import { unlessMissing } from '#kit/api/status-error.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { note } from '../writes.ts'
-import { BIND_COMPLETED, PROVISIONED_BY, SELECTED_NODE } from './claims.ts'
+import { PROVISIONED_BY, SELECTED_NODE } from './claims.ts'
 import { reconcileClaim, updatePhase } from './reconcile-claim.ts'
 
 type Claim = Stored<PersistentVolumeClaim>
@@ -29,7 +29,7 @@ export function startVolumeBinder(context: ControllerContext): Controller {
   const controller = createController(context, 'persistentvolume-controller', needs, async (key) => {
     const claim = claims.get(key)
     const volume = volumes.get(key)
-    if (!claim) return volume && reconcileVolume(volume, await claimOf(volume), () => claims.list())
+    if (!claim) return volume && reconcileVolume(volume, await claimOf(volume))
     const selectedNode = nodes.get(claim.metadata.annotations?.[SELECTED_NODE] ?? '')
     return reconcileClaim({ claim, volumes: volumes.list(), classes: classes.list(), selectedNode })
   })
@@ -70,8 +70,6 @@ export function startVolumeBinder(context: ControllerContext): Controller {
 /** Of a volume that no provisioner of a cluster has created: its data may be anything. */
 const NOT_OURS = 'The volume was not created by a provisioner, so its data is not deleted: delete it by hand.'
 
-const IN_USE = 'A claim still uses this volume, so it is not released, and its data is kept. Check your step 4.17.'
-
 /**
  * One look at a volume: its phase, and its reclaiming after its claim is deleted. The decision in it is written in step
  * 4.17.
@@ -80,17 +78,12 @@ const IN_USE = 'A claim still uses this volume, so it is not released, and its d
  *
  * Source: kubernetes `pkg/controller/volume/persistentvolume/pv_controller.go` (syncVolume, reclaimVolume).
  */
-function reconcileVolume(
-  volume: Stored<PersistentVolume>,
-  claim: Claim | undefined,
-  allClaims: () => readonly Claim[],
-): Action[] {
+function reconcileVolume(volume: Stored<PersistentVolume>, claim: Claim | undefined): Action[] {
   const { phase } = volume.status ?? {}
   const enter = (next: string) => (phase === next ? [] : [updatePhase(volume, { phase: next })])
   if (!volume.spec?.claimRef?.uid) return enter('Available')
   const fate = afterRelease(volume, claim)
   if (!fate) return claim?.spec?.volumeName === volume.metadata.name ? enter('Bound') : []
-  if (isInUse(volume, claim, allClaims)) return [note(volume, 'Warning', 'VolumeFailedDelete', IN_USE)]
   if (phase === 'Failed') return []
   const isOurs = volume.metadata.annotations?.[PROVISIONED_BY] !== undefined
   // Its provisioner deletes what it has created, as soon as the phase is Released.
@@ -99,19 +92,4 @@ function reconcileVolume(
     updatePhase(volume, { phase: 'Failed', message: NOT_OURS }),
     note(volume, 'Warning', 'VolumeFailedDelete', NOT_OURS),
   ]
-}
-
-/**
- * A copy of etcd does not have the files of volumes, so a mistake in step 4.17 would destroy them without a way back. It
- * may release a volume whose claim exists, or first give a bound volume to another claim.
- */
-function isInUse(
-  { metadata, spec }: Stored<PersistentVolume>,
-  claim: Claim | undefined,
-  allClaims: () => readonly Claim[],
-): boolean {
-  if (claim?.metadata.uid === spec?.claimRef?.uid) return true
-  const wasBoundToIt = (other: Claim) =>
-    other.spec?.volumeName === metadata.name && other.metadata.annotations?.[BIND_COMPLETED]
-  return spec?.persistentVolumeReclaimPolicy === 'Delete' && allClaims().some(wasBoundToIt)
 }
