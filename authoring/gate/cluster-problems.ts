@@ -41,8 +41,6 @@ const TAKES_ONLY_NAME = /^(attach|cordon|debug|drain|exec|run|uncordon)$/
 const KIT_COMMAND = /\bnpm (?:run )?(?:--silent |-s )?(start|cluster -- \w+)\b(.*)/
 const STARTS = /^(start|cluster -- up)$/
 const STOPS = /^cluster -- (down|restore)$/
-/** After a mistake that damages the data, a guide has to stop the learner's cluster. */
-const WAY_BACK = /^\*\*The way back\.\*\*.*?(?=^<\/details>)/gms
 const CLUSTER_IN_ARGUMENT = /(?:\.cluster\/|--context[= ](?:brain-and-muscle-)?|\bbm-)(\w+)/g
 const IMAGE = /(?:--image[= ]|"image": ?|\bimage: )["']?([\w./:@$-]+)/g
 const KIT_IMAGES = [DEMO_IMAGE, PAUSE_IMAGE, ...SHOP_RELEASES.map(({ version }) => shopImage(version))]
@@ -56,7 +54,7 @@ export function wrongClusterProblems(markdown: string): string[] {
 /** For the guide of a step, in addition. */
 export function stepProblems(markdown: string, rights: StepRights = {}): string[] {
   const { missingImage } = rights
-  const shown = shownIn(markdown.replace(WAY_BACK, ''))
+  const shown = shownIn(markdown)
   const blocks = shown.filter(({ isBlock }) => isBlock).map(({ text }) => text)
   const foreignImages = blocks.flatMap(imagesOf).filter((image) => ![...KIT_IMAGES, missingImage].includes(image))
   const simulated = blocks.flatMap(commandsOf).filter((command) => /--runtime[= ]fake/.test(command))

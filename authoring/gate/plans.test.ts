@@ -29,6 +29,15 @@ it.each(['workshop', 'workshop-labs'])('fills at most two thirds of each block o
   }
 })
 
+it.each(['teaching', 'workshop', 'workshop-labs'])(
+  "%s.md loads failing code and deletes data only in the book's cluster",
+  (page) => {
+    const text = readFileSync(join(root, `docs/${page}.md`), 'utf8')
+    const harmful = text.match(/npm run cluster -- (load|restore|down[^`\n]*--delete-data)[^`\n]*/g) ?? []
+    expect(harmful.filter((command) => !command.includes('--name book'))).toEqual([])
+  },
+)
+
 it.each([6, 12])("assigns all core steps in %i weeks, and each exam question's step or reading", (weeks) => {
   const section = (title: string) => term.split(/^## /m).find((text) => text.startsWith(title))!
   const plan = section(`A plan for ${weeks} weeks`)

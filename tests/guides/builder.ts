@@ -41,6 +41,7 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
   const root = createLearnersCopy()
   const terminal = await createSecondTerminal(root)
   const cluster = watchedCluster(root, ownName('default'), terminal.environment)
+  const book = watchedCluster(root, ownName('book'), terminal.environment)
   const read = (file: string) => readFileSync(join(root, file), 'utf8')
   const written = new Set<string>()
   /** Undefined until the cluster runs. */
@@ -63,12 +64,16 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     return [...new Set(added.map((line) => line.split(/[/-]/)[1]!))]
   }
 
+  /** Without those that a watched cluster adds itself. */
+  function flagsOf(command: string): string[] {
+    const flags = command.replace(/^npm start -- (--name book )?| --watch$/g, '').split(' ')
+    return runtime === 'fake' ? [...flags, '--runtime', 'fake'] : flags
+  }
+
   /** Starts the cluster with the command in a step's guide. */
   async function start(id = lab.core.steps[0]!): Promise<void> {
     const { firstTask, readSeeIt } = readStepGuide(lab, id)
-    const command = readSeeIt().start ?? firstTask(1)[0]!
-    const flags = command.replace(/^npm start -- | --watch$/g, '').split(' ')
-    await cluster.start(...flags, ...(runtime === 'fake' ? ['--runtime', 'fake'] : []))
+    await cluster.start(...flagsOf(readSeeIt().start ?? firstTask(1)[0]!))
     contentsAtStart = await eventually(async () => {
       const lines = await contents()
       expect(lines).toContain('configmap/kube-root-ca.crt')
@@ -152,10 +157,15 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     await followExperiment(id)
     await cluster.says(/has called your/)
 
-    cluster.save(path, edit(rightCode(path), mistake!.code ?? ''))
-    await cluster.says(/npm run cluster -- load/)
-    await terminal.succeed('npm run cluster -- load')
-    await cluster.says(/runs? your new code/)
+    if (mistake!.start) {
+      await cluster.command('down')
+      await book.start(...flagsOf(mistake!.start))
+    }
+    const harmed = mistake!.start ? book : cluster
+    harmed.save(path, edit(rightCode(path), mistake!.code ?? ''))
+    await harmed.says(/npm run cluster -- load/)
+    await terminal.succeed(`npm run cluster -- load${mistake!.start ? ' --name book' : ''}`)
+    await harmed.says(/runs? your new code/)
     await terminal.type([mistake!.block ?? experiment], harm)
 
     if (!mistake!.wayBack) return load(path, rightCode(path))
@@ -229,6 +239,7 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
 
     async close(): Promise<void> {
       await cluster.command('down', '--delete-data')
+      await book.command('down', '--delete-data')
       terminal.close()
       rmSync(root, { recursive: true, force: true, maxRetries: 10 })
     },

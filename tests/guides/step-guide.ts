@@ -14,6 +14,8 @@ export interface SeeIt {
 }
 
 interface MistakeInGuide {
+  /** The command that starts the book's cluster, if the mistake damages data. */
+  readonly start: string | undefined
   /** Without a block of its own, the guide asks to clean up first, and to repeat the experiment. */
   readonly block: string | undefined
   /** The wrong line of code, if the guide prints one. */
@@ -80,7 +82,9 @@ function readSeeIt(section: string): SeeIt {
 
 function readMistake(fold: string): MistakeInGuide {
   const [harm, wayBack = ''] = fold.split('**The way back.**')
-  return { block: blocksIn(harm!, SHELL)[0], code: blocksIn(harm!, /^ts$/)[0], wayBack: blocksIn(wayBack, SHELL)[0] }
+  const blocks = blocksIn(harm!, SHELL)
+  const start = /^npm start .*/m.exec(blocks[0] ?? '')?.[0]
+  return { start, block: blocks[start ? 1 : 0], code: blocksIn(harm!, /^ts$/)[0], wayBack: blocksIn(wayBack, SHELL)[0] }
 }
 
 function blocksIn(text: string, language: RegExp): string[] {
