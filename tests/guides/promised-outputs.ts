@@ -17,6 +17,10 @@ export const PROMISED_OUTPUTS = {
     '1.2 Predict': { 'npm run trace': played },
     '1.3 Predict': { 'npm run trace': played },
     '1.4 Predict': { 'npx tsx': /ok: true, payloads: \[ <Buffer 6f 6e 65> \]/ },
+    '1.5 Experiment': {
+      'kubectl get deployments': /No resources found/,
+      'kubectl get configmaps': /^(?!.*order-2).*order-1/s,
+    },
     '1.6 Predict': { 'etcdctl get': /"revision":6,.*"create_revision":6,"mod_revision":6,"version":1,/ },
     '1.7 Predict': { printf: /duplicate key given in txn request/ },
     '1.8 Predict': { 'etcdctl watch': /^PUT\nz\n1\n$/ },
@@ -36,6 +40,7 @@ export const PROMISED_OUTPUTS = {
     '1.12 Predict': { 'npm run trace': played },
     '1.12 Check your work': { 'LAB_MINE=1 npx vitest': /Test Files +1 passed \(1\)(?!.*Errors)/s },
     '1.13 Predict': { 'etcdctl put': /deadline exceeded|timed out/ },
+    '1.13 Experiment': { 'ETCDCTL_ENDPOINTS=$CLIENT etcdctl get': /^\/registry\/configmaps\/default\/order-1$/m },
     '1.14 Check your work': { 'kubectl get pods': [threePods, threePods] },
   },
   2: {

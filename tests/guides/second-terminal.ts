@@ -38,7 +38,7 @@ export const ANSWER_WITHIN_MS = 3 * 60_000
 /** After `kubectl exec`, a flag such as that of `nc -w` belongs to the command in the pod. */
 const WATCHES = /^kubectl (?!exec ).* (--watch|-w)( |$)|^etcdctl watch /
 const LOOKS =
-  /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get|sort|for|npm run cluster -- (logs|status))( |$)/
+  /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|(ETCDCTL_ENDPOINTS=\$CLIENT )?etcdctl get|sort|for|npm run cluster -- (logs|status))( |$)/
 /** These have no effect, and can give up too early. */
 const WAITS = /^kubectl (wait|rollout status) /
 const SETS_VARIABLE = /^(?:export )?(\w+)=(?:\$\(.*\)|\S+)$/
