@@ -166,11 +166,11 @@ describe('npm run etcd', () => {
     async () => {
       const port = String(await basePort())
       const mine = join(directory, 'mine')
-      writeFiles(mine, [['etcd-1/earlier', 'data']])
+      writeFiles(mine, [['etcd-1/lost+found/earlier', 'data']])
       const own = kept(etcd('--data-dir', mine, '--client-port', port, '--members', '1', '--mine'))
       await own.said(/Lab 1 \(etcd with Raft\): you have written nothing/)
       const [, copy] = await own.said(/it was copied to (.+?)\. To go back/)
-      expect([...readFiles(copy!)]).toEqual([['etcd-1/earlier', 'data']])
+      expect([...readFiles(copy!)]).toEqual([['etcd-1/lost+found/earlier', 'data']])
       own.child.kill('SIGTERM')
       expect(await own.exit()).toBe(0)
     },
