@@ -10,8 +10,10 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
 import { type CommandSession, startCommandSession } from '#authoring/gate/command-session.ts'
+import { ADD_ONS } from '#extras/list.mjs'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
+import { COMMANDS } from '../launch/command-list.mjs'
 import { helpOf } from '../launch/help.mjs'
 
 let small: SmallRepository
@@ -76,7 +78,10 @@ describe('a command', { timeout: 0 }, () => {
     expect(exitCode).toBe(0)
     expect(stdout.match(/^[A-Z][a-z ]+$/gm)).toEqual(['Learn', 'Teach', 'Run a cluster', 'Work on the kit'])
     const { scripts } = JSON.parse(readFileSync(join(repositoryRoot, 'package.json'), 'utf8'))
-    const commands = Object.keys(scripts).filter((name) => name !== 'help' && scripts[name].includes('start.mjs'))
+    const commands = Object.keys(scripts)
+      .filter((name) => name !== 'help' && scripts[name].includes('start.mjs'))
+      // Without the add-ons, package.json still has their scripts.
+      .filter((name) => ADD_ONS.length > 0 || COMMANDS.some((command) => scripts[name].endsWith(` ${command.name}`)))
     expect(stdout.match(/(?<=^ {2}npm(?:\.cmd)? (?:run )?)\w+(?= {2,}[A-Z])/gm)?.sort()).toEqual(commands.sort())
   })
 
