@@ -24,6 +24,7 @@ const ALSO_COPIED = [
   'package.json',
   'package-lock.json',
   'tsconfig.json',
+  'tsconfig.browser.json',
   'vitest.config.ts',
   'node_modules/.package-lock.json',
 ]
