@@ -127,8 +127,9 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
   it('is neither started nor deleted while another command changes it', async () => {
     mkdirSync(directory().data, { recursive: true })
     const lock = await lockCluster(directory(), 'command')
-    const deletion = folder.run(['cluster', 'down', '--delete-data'])
     expect(await type(1, 'up', ...FLAGS)).toContain('Another command is changing the cluster')
+    // It begins after that start, because it would end a start that is just asking for the lock.
+    const deletion = folder.run(['cluster', 'down', '--delete-data'])
     expect(await type(1, 'restore')).toContain('Another command is changing the cluster')
     expect(existsSync(directory().data)).toBe(true)
     if ('release' in lock) lock.release()
