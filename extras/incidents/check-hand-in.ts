@@ -3,7 +3,7 @@
  * in the checker's sandbox.
  */
 
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import type { Host } from '#pages/linker/program.ts'
 import type { HandIn } from './hand-in.ts'
 
@@ -21,7 +21,7 @@ export interface Checked {
  */
 export async function run(handIn: HandIn, host: Pick<Host, 'define'>): Promise<Checked> {
   const { incident, seed, moves, code = {}, rules = 1 } = handIn
-  for (const [path, text] of Object.entries(code)) host.define(`solutions/${path}`, compileModule(text, path))
+  for (const [path, text] of Object.entries(code)) host.define(`solutions/${path}`, compileOwnCode(text, path))
   // Only now: the components must find these files.
   const { INCIDENTS } = await import('./list.ts')
   const { judge, replay } = await import('./check.ts')

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { withCallRecords } from './call-records.ts'
-import { compileModule } from './compile-module.ts'
+import { compileOwnCode } from './compile-own-code.ts'
 import { withStandIns } from './stand-ins.ts'
 
 const TEXT = `export function where(this: unknown, a: number, b: number) {
@@ -26,7 +26,7 @@ interface Exported {
 function load(text: string): Exported {
   const exports = {}
   const require = () => ({ isJudged: () => true })
-  new Function('exports', 'require', `${compileModule(text, 'own.ts')}\n//# sourceURL=own.ts`)(exports, require)
+  new Function('exports', 'require', `${compileOwnCode(text, 'own.ts')}\n//# sourceURL=own.ts`)(exports, require)
   return exports as Exported
 }
 

@@ -1,5 +1,11 @@
-/** TypeScript as the body of a function, for the linker. Types are removed, not checked. Lines stay where they are. */
+/**
+ * A file of the kit as the body of a function, for the linker. Types are removed, not checked. Lines stay where they are.
+ * `compile-own-code.ts` does the same for a learner's file.
+ */
 import { transform } from 'sucrase'
+
+/** How sucrase begins a dynamic import. */
+const DYNAMIC_IMPORT = 'Promise.resolve().then(() => _interopRequireWildcard('
 
 /** Throws a SyntaxError that names the line and the column. @param path as the error names the file */
 export function compileModule(source: string, path: string): string {
@@ -10,9 +16,7 @@ export function compileModule(source: string, path: string): string {
     disableESTransforms: true,
     filePath: path,
   })
-  return code.replaceAll('import.meta', '$meta')
-}
-
-export function importsOf(code: string): string[] {
-  return [...new Set([...code.matchAll(/\brequire\((['"])([^'"]+)\1\)/g)].map(([, , specifier]) => specifier!))]
+  return code
+    .replaceAll('import.meta', '$meta')
+    .replaceAll(DYNAMIC_IMPORT, 'require.later(() => _interopRequireWildcard(')
 }

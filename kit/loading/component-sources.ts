@@ -44,6 +44,7 @@ export interface OwnFiles {
   resolve(specifier: string, importer: string | undefined): string | undefined
   /** A file with parts that are not written, in which the solution stands in for them. Undefined: as it is on the disk. */
   load(file: string): string | undefined
+  isOwn(file: string): boolean
 }
 
 /**
@@ -73,6 +74,7 @@ export function findOwnFiles(
     return lab ? `solutions/${lab}/${path}` : ''
   }
   return {
+    isOwn: (file) => isOwn(fromRoot(file)),
     resolve(written, importingFile = '') {
       const importer = fromRoot(importingFile)
       const specifier = isOwn(importer) ? withEndingOnDisk(written, importer, root) : written

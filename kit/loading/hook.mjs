@@ -17,6 +17,8 @@ const RUNS_IN_THIS_THREAD = Number.parseInt(process.versions.node, 10) >= 24
 let isRegistered = false
 /** @type {import('./component-sources.ts').OwnFiles | undefined} */
 let own
+/** @type {typeof import('./compile-own-code.ts').compileOwnModule} */
+let compileOwnModule
 
 /** For all that this process imports from now on. @param {string} [mine] the learner's labs, such as "3" or "1,4" */
 export async function registerHook(mine) {
@@ -38,6 +40,7 @@ export async function registerHook(mine) {
 export async function initialize(mine) {
   if (!mine) return
   const { findOwnFiles } = await import('./component-sources.ts')
+  compileOwnModule = (await import('./compile-own-code.ts')).compileOwnModule
   try {
     own = findOwnFiles(mine)
   } catch {
@@ -78,5 +81,6 @@ function compileOnce(text, filePath) {
 
 /** @param {string} text @param {string} filePath @returns {string} */
 function compile(text, filePath) {
+  if (own?.isOwn(filePath)) return compileOwnModule(text, filePath)
   return require('sucrase').transform(text, { transforms: ['typescript'], disableESTransforms: true, filePath }).code
 }

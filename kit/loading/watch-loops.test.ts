@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
-import { compileModule } from './compile-module.ts'
+import { compileOwnCode } from './compile-own-code.ts'
 import type { LoopPlace } from './loop-limit.ts'
 import { withWatchedLoops } from './watch-loops.ts'
 
@@ -60,6 +60,6 @@ it('keeps the syntax and the lines of the solutions of lab 3', () => {
     const text = readFileSync(join(folder, path), 'utf8')
     const watched = withWatchedLoops(path, text)
     expect(watched.split('\n').length, path).toBe(text.split('\n').length)
-    expect(() => compileModule(watched, path)).not.toThrow()
+    expect(() => compileOwnCode(watched, path)).not.toThrow()
   }
 })

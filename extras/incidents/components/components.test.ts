@@ -7,7 +7,7 @@
 
 import { beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { splitAtCode } from '#loading/find-and-replace.ts'
 import { createCollector, type ModuleTexts } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
@@ -67,7 +67,7 @@ beforeAll(async () => {
 
 async function startWith(path: string, source: string, id: string, seed: number) {
   const linker = createLinker(modules, {})
-  linker.define(`solutions/${path}`, compileModule(source, path))
+  linker.define(`solutions/${path}`, compileOwnCode(source, path))
   const { INCIDENTS } = (await linker.load('extras/incidents/list.ts')) as typeof import('../list.ts')
   const { start } = (await linker.load('extras/incidents/start.ts')) as typeof import('../start.ts')
   const { judge } = (await linker.load('extras/incidents/check.ts')) as typeof import('../check.ts')

@@ -9,7 +9,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bundle } from '#loading/bundle.mjs'
-import { createCollector } from '#pages/linker/collect-modules.ts'
+import { createCollector, typeScriptModules } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import { PROGRAM } from '../../../checker/judge/rpc/program-name.ts'
 import type { Bounds, Isolation } from '../../../checker/judge/sandbox/isolate.ts'
@@ -32,9 +32,9 @@ export async function prepareReplays(
   isolation: Isolation,
   { timeoutMs, signal }: Pick<Bounds, 'timeoutMs' | 'signal'>,
 ): Promise<(handIn: HandIn) => Promise<Replayed>> {
-  const modules = JSON.stringify([
-    ...(await createCollector(root, await computedModules(root)).modulesOf([CHECK_PROGRAM])),
-  ])
+  const modules = await createCollector(root, await computedModules(root)).modulesOf([CHECK_PROGRAM])
+  const withoutCompiler = JSON.stringify([...modules])
+  const withCompiler = JSON.stringify([...modules, ...typeScriptModules()])
   const { text } = await bundle({
     runsIn: 'node',
     entryPoints: [join(root, 'extras/incidents/grading/replay-program.ts')],
@@ -49,7 +49,7 @@ export async function prepareReplays(
     chmodSync(program, 0o755)
     for (const [name, content] of Object.entries({
       [PROGRAM]: text,
-      'modules.json': modules,
+      'modules.json': Object.keys(handIn.code ?? {}).length > 0 ? withCompiler : withoutCompiler,
       'hand-in.json': JSON.stringify(handIn),
     })) {
       writeFileSync(join(program, name), content)

@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { compileOwnModule } from '#loading/compile-own-code.ts'
 import type { Chapter } from './lesson.ts'
 import { folderOf } from './lesson.ts'
 import { type ChapterProgram, type Component, linesOfFile } from './play-lesson.ts'
@@ -28,7 +29,7 @@ export function createLoader(root: string, file: string): Loader {
     async load(code) {
       mkdirSync(dirname(copy), { recursive: true })
       const moved = code.replace(/(?<=\b(?:from|import) ['"])(?=\.\.?\/)/g, () => `${folder}/`)
-      writeFileSync(copy, withSourceMap(moved, join(root, file)))
+      writeFileSync(copy, withSourceMap(compileOwnModule(moved, file), join(root, file)))
       try {
         return (await loadComponent(copy)).exports
       } finally {

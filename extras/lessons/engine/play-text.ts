@@ -37,7 +37,7 @@ export async function playText(
     if (syntax) return { problem: syntax.message, lines: [syntax.line] }
     const { message = String(error), stack = '', loc } = Object(error) as Partial<Error> & { loc?: { line: number } }
     const line = probe.endlessLine ?? loc?.line ?? linesIn(stack)[0] ?? lineOfImport(message, probe.lines)
-    return { problem: message.replace(/^(Error transforming )?\S+\.ts: /, ''), lines: line ? [line] : [] }
+    return { problem: message.replace(/^\S+\.ts: /, ''), lines: line ? [line] : [] }
   } finally {
     releaseConsole()
   }

@@ -5,6 +5,7 @@
  */
 
 import { join } from 'node:path'
+import { ts } from '@ts-morph/common'
 import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { runsOf, viewOf } from '#course/switches/view.ts'
@@ -24,9 +25,12 @@ const trail = readTrail(root, sources)
 const steps = labsToCheck(readCatalog()).flatMap((lab) => lab.steps.map(({ id }) => id))
 const chosen = sources.filter(({ puzzle }) => steps.includes(puzzle.step))
 const collector = createCollector(root)
+/** Each play gets new modules. The compiler is loaded only once, because that takes longer than a play. */
+const compiler = new Map([['@ts-morph/common', 'exports.ts = globalThis.loadedCompiler']])
+Object.assign(globalThis, { loadedCompiler: ts })
 
 async function play(source: PuzzleSource, text: string): Promise<Round[]> {
-  const modules = [...(await collector.modulesOf([PLAYER])), ...(await puzzleModules(source, collector))]
+  const modules = [...compiler, ...(await collector.modulesOf([PLAYER])), ...(await puzzleModules(source, collector))]
   const linker = createLinker(new Map(modules), {})
   const player = (await linker.load(PLAYER)) as { playPuzzle: typeof playPuzzle }
   const rounds: Round[] = []

@@ -17,6 +17,7 @@ import {
   type ModuleTexts,
   packChunk,
   packedScript,
+  typeScriptModules,
 } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import type { StepsOfFunctions } from '#pages/picture/overview.ts'
@@ -26,6 +27,7 @@ import type { LabContent, LabData, SolutionText, SolutionTexts, Texts } from '..
 import { sourceChunkOf } from '../course-data/source-address.ts'
 import { INCIDENT_MODULES, incidentCode } from '../incidents/incident-pages.ts'
 import { lessonScripts } from '../lessons/lesson-scripts.ts'
+import { COMPILER } from '../workers/compiler-chunk.ts'
 import { pageCode } from '../workers/page-code.ts'
 
 const GLOBALS = 'kit/pages/linker/node/globals.ts'
@@ -53,6 +55,7 @@ export async function editorFiles(
   const runner = await collector.modulesOf(RUNNER)
   const cluster = await collector.modulesOf(CLUSTER)
   const files = new Map([
+    [`${COMPILER}.js`, packChunk(COMPILER, typeScriptModules())],
     ['run-step.js', packChunk('run-step', runner)],
     ['cluster.js', packChunk('cluster', cluster)],
     ['step-scenario.js', packChunk('step-scenario', without(cluster, await collector.modulesOf(STEP_SCENARIO)))],

@@ -245,7 +245,7 @@ function compileFile(path: string, text: string): string {
     return compileOwnFile(path, withCallRecords(text))
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number } }
-    const words = JSON.stringify(message.replace('Error transforming ', ''))
+    const words = JSON.stringify(message)
     return `${'\n'.repeat((loc?.line ?? 1) - 1)}throw new SyntaxError(${words})`
   }
 }

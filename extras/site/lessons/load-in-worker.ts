@@ -1,7 +1,7 @@
 /** Loads the text of a learner's file into a page's Worker. */
 import { linesOfFile } from '#lessons/engine/play-lesson.ts'
 import type { Loader } from '#lessons/engine/play-text.ts'
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { readableStack } from '#pages/linker/evaluate.ts'
 import type { Host } from '#pages/linker/program.ts'
 
@@ -12,7 +12,7 @@ export function createLoader(host: Host, file: string, text: string): Loader {
   return {
     linesIn: (stack) => linesOfFile(file)(readableStack(stack)).filter(isCall),
     async load(code) {
-      host.define(file, compileModule(code, file))
+      host.define(file, compileOwnCode(code, file))
       return (await host.load(file)) as Record<string, unknown>
     },
   }

@@ -1,6 +1,6 @@
 /** Compiles the reader's lines, lets our solution call them, and finds their line in an error. */
 
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { parseSource } from '#loading/parse-source.ts'
 import { readableStack } from '#pages/linker/evaluate.ts'
 import type { Host } from '#pages/linker/program.ts'
@@ -24,7 +24,7 @@ export async function loadLines({ before = '', after = '' }: Puzzle, text: strin
   const { error } = parseSource(source, { checksNames: true })
   if (error) throw error
   // `with` makes variables of the names. It is not allowed in strict code, so only the inner function is strict.
-  const strict = `(() => { ${compileModule(source, PATH)}; return lines })()`
+  const strict = `(() => { ${compileOwnCode(source, PATH)}; return lines })()`
   modules.define(PATH, `exports.lines = (names) => { with (names) return ${strict}() }`)
   current = ((await modules.load(PATH)) as { lines: Lines }).lines
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { mixParts } from './mix-parts.ts'
 
 const SOLUTION = `import { join } from 'node:path'
@@ -43,7 +43,7 @@ const decorate = (item: string) => item.toUpperCase()`
 function showAfterPush(text: string): string {
   const exports: { Stack?: new () => { push(item: string): void; show(): string } } = {}
   const path = { join: (...parts: string[]) => parts.join('/') }
-  new Function('exports', 'require', compileModule(text, 'stack.ts'))(exports, () => path)
+  new Function('exports', 'require', compileOwnCode(text, 'stack.ts'))(exports, () => path)
   const stack = new exports.Stack!()
   stack.push('a')
   stack.push('b')
@@ -82,7 +82,7 @@ function label(): string { return 'label' }
 function join(): string { return 'my ' }`
   const exports: Record<string, (name?: string) => string> = {}
   const path = { join: (...parts: string[]) => parts.join('/') }
-  new Function('exports', 'require', compileModule(mixParts(own, WITH_CHORE, ['describe']), 'a.ts'))(
+  new Function('exports', 'require', compileOwnCode(mixParts(own, WITH_CHORE, ['describe']), 'a.ts'))(
     exports,
     () => path,
   )
@@ -96,6 +96,6 @@ export function groups(): object { return { member: member(), also: 'system:memb
 function member(): boolean { return true }`
   const own = '// Is the user a member?\nexport function groups(): object { return {} }'
   const exports: { groups?: () => object } = {}
-  new Function('exports', compileModule(mixParts(own, solution, ['groups']), 'a.ts'))(exports)
+  new Function('exports', compileOwnCode(mixParts(own, solution, ['groups']), 'a.ts'))(exports)
   expect(exports.groups!()).toEqual({ member: true, also: 'system:member' })
 })

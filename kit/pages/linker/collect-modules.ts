@@ -10,15 +10,18 @@ import { join } from 'node:path'
 import { setImmediate as yieldToTimers } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { bundle } from '#loading/bundle.mjs'
-import { compileModule, importsOf } from '#loading/compile-module.ts'
+import { compileModule } from '#loading/compile-module.ts'
+import { importsOf } from '#loading/compiled-text.ts'
 import { parseSource, spanOf } from '#loading/parse-source.ts'
 import { type ImportPatterns, resolveImport } from '#loading/resolve-import.ts'
 import { standInFor } from './linker.ts'
 
 export type ModuleTexts = Map<string, string>
 
+const TYPESCRIPT = '@ts-morph/common'
+
 export interface Collector {
-  /** Everything that these files need, and they themselves. */
+  /** Everything that these files need, and they themselves, but without `typeScriptModules`. */
   modulesOf(entries: readonly string[]): Promise<ModuleTexts>
 }
 
@@ -61,9 +64,10 @@ export function createCollector(root: string, replaced: ReadonlyMap<string, stri
         } else if (path === 'vitest/internal/browser') {
           texts.set(path, "module.exports = require('vitest')")
           needed.add('vitest')
-        } else if (path === '@ts-morph/common') texts.set(path, typeScriptCompiler())
-        // A text inside a module may look like an import, such as the program of a container.
-        else if (!NEEDS_NODE.has(path) && !isOnlyInNode(path)) names.add(path)
+        } else if (path !== TYPESCRIPT && !NEEDS_NODE.has(path) && !isOnlyInNode(path)) {
+          // A text inside a module may look like an import, such as the program of a container.
+          names.add(path)
+        }
       }
       await Promise.all([...names].map(async (name) => texts.set(name, await bundled(name))))
       return texts
@@ -94,12 +98,13 @@ function withoutComments(source: string): string {
 }
 
 /**
- * Only the compiler of this package, as it is: bundling it would take seconds. Without `process`, it looks for no file
- * system.
+ * TypeScript's compiler, which is larger than all other modules together. A program needs it only to compile or to check
+ * a learner's code.
  */
-function typeScriptCompiler(): string {
-  const file = createRequire(import.meta.url).resolve('@ts-morph/common/dist/typescript.js')
-  return `const process = undefined; ${readFileSync(file, 'utf8')}\n;module.exports = { ts }`
+export function typeScriptModules(): ModuleTexts {
+  // Only this file of the package, as it is: bundling it would take seconds. Without `process`, it looks for no files.
+  const file = createRequire(import.meta.url).resolve(`${TYPESCRIPT}/dist/typescript.js`)
+  return new Map([[TYPESCRIPT, `const process = undefined; ${readFileSync(file, 'utf8')}\n;module.exports = { ts }`]])
 }
 
 /** Packages that only work on Node. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { createLinker } from './linker.ts'
 
 it('takes written files in the place of solutions, and solutions for those that are missing', async () => {
@@ -47,4 +48,22 @@ it('runs a large package only when one of its exports is used', async () => {
   }
   const { parse } = (await createLinker(new Map(Object.entries(texts)), {}).load('kit/yaml.ts')) as { parse(): void }
   expect(parse).toThrow('The package runs.')
+})
+
+it('waits for a file that has an await outside of its functions, also in a cycle and for a dynamic import', async () => {
+  const own = "import { one } from './one.ts'\nexport const two = one + (await Promise.resolve(1))"
+  const texts = {
+    'package.json': '{"imports": {}}',
+    'kit/main.ts': compileModule("export const load = () => import('./sum.ts')", 'main.ts'),
+    'kit/sum.ts': compileModule(
+      "export * from './cycle.ts'\nimport { two } from './two.ts'\nexport const three = two + 1",
+      'sum.ts',
+    ),
+    'kit/cycle.ts': compileModule("import { three } from './sum.ts'\nexport const four = () => three + 1", 'cycle.ts'),
+    'kit/two.ts': compileOwnCode(own, 'two.ts'),
+    'kit/one.ts': compileOwnCode('export let one = 0\nfor await (const each of [1]) one = each', 'one.ts'),
+  }
+  const linker = createLinker(new Map(Object.entries(texts)), {})
+  const { load } = (await linker.load('kit/main.ts')) as { load(): Promise<{ four(): number }> }
+  expect((await load()).four()).toBe(4)
 })

@@ -3,11 +3,13 @@
  *
  * Each text is the body of a function, as `compileModule` writes it. A module runs when it is first needed.
  */
+import { AWAITS_AT_TOP, importsOf } from '#loading/compiled-text.ts'
 import { withEnding } from '#loading/import-endings.ts'
 import { type ImportPatterns, resolveImport } from '#loading/resolve-import.ts'
 import { whoseFile } from '#loading/whose-file.ts'
 import { evaluate } from './evaluate.ts'
 import type { ModuleCode } from './program.ts'
+import { StillLoading, whenLoaded } from './still-loading.ts'
 
 /** Modules are known by their paths from the root, which error stacks show in this folder. */
 export const ROOT = '/kit-in-page'
@@ -23,7 +25,11 @@ export function standInFor(module: string): string {
 /** These packages take long to load, and many programs import them but never call them. */
 const LOADED_WHEN_USED = new Set(['@babel/parser', 'js-yaml', 're2js', 'sucrase', 'unbash'])
 
-type Loaded = { exports: unknown }
+interface Loaded {
+  exports: unknown
+  /** Set while the module waits at an `await` outside of its functions. */
+  running?: Promise<unknown> | undefined
+}
 
 /**
  * @param texts by path from the root, or by the name of a package; with package.json
@@ -34,6 +40,8 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
   const code = new Map<string, ModuleCode>(texts)
   const { imports } = JSON.parse(texts.get('package.json')!) as { imports: ImportPatterns }
   const loaded = new Map<string, Loaded>()
+  /** These modules start again when their import has loaded. In a cycle, another module already has their exports. */
+  const interrupted = new Map<string, Loaded>()
 
   const hasWritten = (path: string) => code.has(path) && Object.values(moved).some((own) => path.startsWith(`${own}/`))
   const placeExactly = (specifier: string, importer: string): string => {
@@ -54,22 +62,34 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
   const importModule = (path: string) => (LOADED_WHEN_USED.has(path) ? loadWhenUsed(() => load(path)) : load(path))
   const load = (path: string): unknown => {
     const known = loaded.get(path)
+    if (known?.running) throw new StillLoading(known.running)
     if (known) return known.exports
     const text = read(path)
     if (text === undefined) return absent(path)
-    const module: Loaded = { exports: {} }
+    const module = interrupted.get(path) ?? { exports: {} }
+    interrupted.delete(path)
     loaded.set(path, module)
-    const url = `file://${ROOT}/${path}`
-    // On one line with the text's first, so that stacks show the lines of the file.
-    const body = `(function (require, module, exports, $meta) {${text}\n})`
     try {
-      const run = compile(body, url, path)
-      run((specifier: string) => importModule(place(specifier, path)), module, module.exports, { url })
+      runModule(path, text, module)
     } catch (error) {
       loaded.delete(path)
+      if (error instanceof StillLoading) interrupted.set(path, module)
       throw error
     }
-    return module.exports
+    return load(path)
+  }
+  const runModule = (path: string, text: string, module: Loaded): void => {
+    const url = `file://${ROOT}/${path}`
+    const awaits = text.startsWith(AWAITS_AT_TOP)
+    const require = Object.assign((specifier: string) => importModule(place(specifier, path)), { later: whenLoaded })
+    // On one line with the text's first, so that stacks show the lines of the file.
+    const body = `(${awaits ? 'async ' : ''}function (require, module, exports, $meta) {${text}\n})`
+    const run = compile(body, url, path)
+    // Inside an async function, `StillLoading` would become a rejection. So its imports are loaded first.
+    if (awaits) for (const specifier of importsOf(text)) require(specifier)
+    module.running = run(require, module, module.exports, { url })?.then(() => {
+      module.running = undefined
+    })
   }
   return {
     /** Puts a text in the place of a module, or adds one. */
@@ -82,7 +102,7 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
       for (const path of loaded.keys()) if (isMeant(path)) loaded.delete(path)
     },
     read,
-    load: async (path: string) => load(path),
+    load: (path: string) => whenLoaded(() => load(path)),
   }
 }
 
@@ -93,7 +113,7 @@ function loadWhenUsed(load: () => unknown): unknown {
 
 function compile(body: string, url: string, path: string) {
   try {
-    return evaluate(body, url) as (...scope: unknown[]) => void
+    return evaluate(body, url) as (...scope: unknown[]) => Promise<void> | undefined
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
     // Only the browser finds some syntax errors, such as a name that is declared twice, and it names no place.

@@ -1,11 +1,15 @@
-/** The program that a page runs in its Worker. */
-export interface WorkerRequest {
-  /** Modules, as the JSON of their chunks. One of them has package.json. */
+/** A program for a Worker to load. The Worker can get several, until one of them has an input, and so runs. */
+export interface ProgramToLoad {
+  /** Modules, as the JSON of their chunks. In the first message, one of them has package.json. */
   readonly chunks: readonly string[]
-  /** Folders that stand in the place of others. */
+  /** Folders that stand in the place of others. Those of the first message count. */
   readonly moved: Readonly<Record<string, string>>
   /** A module that exports `run`, a `Program`. */
   readonly program: string
+}
+
+/** The program that a page runs in its Worker. */
+export interface WorkerRequest extends ProgramToLoad {
   readonly input: unknown
 }
 

@@ -1,5 +1,6 @@
 /** A cluster in a Worker of this page. It is ended if its code computes for long without a sign. */
 import type { Texts } from '../../course-data/lab-data.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { mayPause } from '../../workers/may-pause.ts'
 import { loadChunk, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { ClusterRequest, ClusterSign, ClusterToRun } from '../messages.ts'
@@ -64,10 +65,14 @@ export class Connection {
 
   async #start(input: ClusterToRun): Promise<RunningProgram<void>> {
     // A slow network is no endless loop: the silence is counted afterwards.
-    const chunks = ['cluster', ...(input.scenario ? [input.scenario.chunk] : [])]
+    const texts = Object.values(input.files)
+    const chunks = [
+      'cluster',
+      ...(input.scenario ? [input.scenario.chunk] : []),
+      ...(texts.length > 0 ? [COMPILER] : []),
+    ]
     await Promise.all(chunks.map(loadChunk))
     // The solutions have no endless loop: they are silent only on a slow machine.
-    const texts = Object.values(input.files)
     if (!this.#end && texts.length > 0 && !texts.some(mayPause))
       this.#watchdog = window.setInterval(() => this.#countSilence(), 1_000)
     const labs = Object.keys(input.files).map((path) => path.split('/')[1])

@@ -3,6 +3,7 @@
  */
 import type { Lab, Step } from '#course/catalog.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { loadText, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'
 
@@ -30,7 +31,7 @@ export function createLanguageClient(
       const roots = [...data.importable, ...(step.whole ? data.importableInWhole : [])]
       const input: LanguageInput = { chunks: await Promise.all(names.map(loadText)), roots }
       const program = startProgram<void, never>({
-        chunks: ['language-service'],
+        chunks: [COMPILER, 'language-service'],
         moved: {},
         program: 'extras/site/code/language-service.ts',
         input,

@@ -33,7 +33,7 @@ import { createRunPanel } from './run-panel.ts'
 import { offerSnippets } from './snippets.ts'
 import { createStepCluster } from './step-cluster.ts'
 import { createStepDemo } from './step-demo.ts'
-import { chunksOf } from './step-run.ts'
+import { chunksOf, prepareWorkers } from './step-workers.ts'
 
 const KEYS =
   'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists ' +
@@ -139,6 +139,7 @@ async function start(): Promise<void> {
     onward.refresh()
   })
   codeFrame.addEventListener('focusin', () => codeFrame.classList.add('used'), { once: true })
+  codeFrame.addEventListener('focusin', () => prepareWorkers(data, step), { once: true })
   offerSnippets(chunksOf(data.lab, step))
   offerCommands((script, isMine) => {
     showPanel(panels.cluster)
@@ -147,6 +148,8 @@ async function start(): Promise<void> {
   await files.open(parts.firstPlace())
   followLinks()
   await runPanel.listTests()
+  // A learner who comes back to a step may run it without touching the editor.
+  if (stepStatus(step.id) !== undefined) prepareWorkers(data, step)
 }
 
 function showResult(): void {

@@ -8,11 +8,13 @@ import { partsOfStep, writtenFirstTask, writtenParts } from '#course/runner/part
 import type { Row } from '#course/runner/reports/difference.ts'
 import { manifests } from '../../cluster/page/connection.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { mayPause } from '../../workers/may-pause.ts'
-import { loadChunk, loadJson, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
+import { loadChunk, loadJson, type RunningProgram } from '../../workers/page/start-worker.ts'
 import type { DemoToRun } from '../run-demo.ts'
 import type { ExaminedStep, JudgedStep, StepToExamine, StepToRun, VerdictSoFar } from '../run-step.ts'
 import type { EndlessLoop, PrintedSoFar, TestBegins } from '../run-tests.ts'
+import { chunksOf, prepareWorkers, startInWorker } from './step-workers.ts'
 import { startWatchdog } from './watchdog.ts'
 
 /** A test that only computes takes milliseconds, and one that waits is given up earlier by Vitest. */
@@ -21,6 +23,8 @@ const STUCK_AFTER_MS = 30_000
 const WHOLE_STUCK_AFTER_MS = 120_000
 /** A verdict waits at most this long for a demo that hangs. A slow phone needs seconds only to start its Worker. */
 const HARM_WAIT_MS = 15_000
+/** The next Workers are prepared only after this time, so that they do not delay the verdict on the screen. */
+const VERDICT_DRAWN_MS = 300
 
 type Sign = TestBegins | EndlessLoop | PrintedSoFar | VerdictSoFar
 
@@ -83,7 +87,7 @@ export async function runInWorker(
   const explainsFailure = only === undefined && !forSecondRun.stuck
   const stopped = rejectWhenStopped(signal)
   // The time limit begins after the download, so that a slow network is not mistaken for an endless loop.
-  await Promise.race([Promise.all(chunksOf(lab, step).map(loadChunk)), stopped])
+  await Promise.race([Promise.all(chunksToRun({ lab, step, files }).map(loadChunk)), stopped])
 
   let hasVerdict = false
   /** The result of the first run. It counts if the second run hangs. */
@@ -140,6 +144,7 @@ export async function runInWorker(
     throw error
   })
   hasVerdict = true
+  if (only !== 'none') setTimeout(prepareWorkers, VERDICT_DRAWN_MS, { lab, demos }, step)
   if (judged.stuck) return explainStuck(judged.stuck)
   const mayHaveRightParts =
     !step.whole && !watchdog.hasGivenUp() && ['wrong', 'begun', 'broken'].includes(judged.status)
@@ -153,14 +158,12 @@ export async function runInWorker(
 }
 
 function startStep(toRun: StepToRun, onSign: (sign: Sign) => void): RunningProgram<JudgedStep> {
-  const { lab, step } = toRun
-  return startProgram<JudgedStep, Sign>({
-    chunks: chunksOf(lab, step),
-    moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
-    program: 'extras/site/editor/run-step.ts',
-    input: toRun,
-    onSign,
-  })
+  return startInWorker<JudgedStep, Sign>(toRun.lab, { chunks: chunksToRun(toRun), input: toRun, onSign })
+}
+
+/** The page lists the tests without the learner's files, and that need not wait for the compiler. */
+function chunksToRun({ lab, step, files }: Pick<StepToRun, 'lab' | 'step' | 'files'>): string[] {
+  return [...(Object.keys(files).length > 0 ? [COMPILER] : []), ...chunksOf(lab, step)]
 }
 
 /** Asks a new Worker where to begin, after code that did not end. It only reads the learner's code, and runs none. */
@@ -191,9 +194,8 @@ async function withHarm(judged: JudgedStep, demo: RunningProgram<PlayedDemo>): P
 }
 
 export function startDemo(lab: Lab, step: Step, source: DemoSource, texts: Texts): RunningProgram<PlayedDemo> {
-  return startProgram<PlayedDemo, never>({
-    chunks: [...chunksOf(lab, step), ...('script' in source ? ['cluster', 'step-scenario'] : [])],
-    moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
+  return startInWorker<PlayedDemo, never>(lab, {
+    chunks: [COMPILER, ...chunksOf(lab, step), ...('script' in source ? ['cluster', 'step-scenario'] : [])],
     program: 'extras/site/editor/run-demo.ts',
     input: { source, manifests, files: judgedTexts(lab, step, texts) } satisfies DemoToRun,
     onSign() {},
@@ -205,11 +207,6 @@ function judgedTexts(lab: Lab, step: Step, texts: Texts): Texts {
   const has = ({ files }: Step, path: string) => files.some((file) => path === `labs/${lab.name}/src/${file}`)
   const isJudged = (path: string) => !step.whole || has(step, path) || !lab.steps.some((other) => has(other, path))
   return Object.fromEntries(Object.entries(texts).filter(([path]) => isJudged(path)))
-}
-
-/** The scripts that have the tests of a step, and what runs them. Only a whole component is judged in a cluster. */
-export function chunksOf({ number }: Lab, { whole }: Step): string[] {
-  return ['run-step', `lab-${number}-tests`, ...(whole ? ['cluster', `lab-${number}-whole-tests`] : [])]
 }
 
 function stuckStep(stuck: TestFailure, printed: string[], tasks: LabData['tasks'], start?: ExaminedStep): StepRun {

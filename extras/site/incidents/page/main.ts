@@ -28,6 +28,7 @@ import {
 import { ShownVerdict, withStaleNote } from '../../saved-work/page/shown-verdict.ts'
 import { storageProblem } from '../../saved-work/page/storage.ts'
 import type { GameMoves } from '../../saved-work/parse-game.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { loadJson, startProgram } from '../../workers/page/start-worker.ts'
 import type { IncidentCode } from '../incident-pages.ts'
 import type { Briefing, IncidentNews, IncidentRequest, RouteState } from '../scenario.ts'
@@ -236,7 +237,7 @@ async function download(): Promise<void> {
 
 function runInWorker<Result>(program: string, input: unknown): Promise<Result> {
   const running = startProgram<Result, never>({
-    chunks: ['cluster', 'incidents'],
+    chunks: ['cluster', 'incidents', ...(program === CHECK && kind === 'component' ? [COMPILER] : [])],
     moved: {},
     program,
     input,

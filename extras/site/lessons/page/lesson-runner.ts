@@ -5,6 +5,7 @@ import { folderOf } from '#lessons/engine/lesson.ts'
 import { LessonConnection } from '#lessons/engine/lesson-connection.ts'
 import { type Played, STUCK_AFTER_SECONDS, sourceOf } from '#lessons/engine/played.ts'
 import { type ChapterData, chunksOf } from '../../course-data/chapter-data.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import type { ChapterToPlay, CodeToPlay } from '../run-lesson.ts'
 import { workerStarter } from './worker-starter.ts'
 
@@ -12,7 +13,11 @@ import { workerStarter } from './worker-starter.ts'
 export function createLessonRunner(data: ChapterData, lesson: Lesson): (text: string) => Promise<Played> {
   const { chapter } = data
   const input: ChapterToPlay = { program: `${folderOf(chapter)}/chapter.ts`, file: chapter.file }
-  const program = { chunks: [chunksOf(chapter.id).scenes], program: 'extras/site/lessons/run-lesson.ts', input }
+  const program = {
+    chunks: [COMPILER, chunksOf(chapter.id).scenes],
+    program: 'extras/site/lessons/run-lesson.ts',
+    input,
+  }
   let running = ''
   const connection = new LessonConnection<CodeToPlay>(workerStarter(program, STUCK_AFTER_SECONDS, () => [running]))
   let previous: Promise<unknown> = Promise.resolve()

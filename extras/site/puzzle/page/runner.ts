@@ -2,6 +2,8 @@
  * Runs the reader's lines. Each run gets a Worker of its own, so that nothing is left of the one before. That Worker is
  * started in advance, so that a run does not wait for it.
  */
+
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { mayPause } from '../../workers/may-pause.ts'
 import { startProgram } from '../../workers/page/start-worker.ts'
 import type { Puzzle, Round } from '../puzzle.ts'
@@ -41,7 +43,7 @@ function prepare(puzzle: Puzzle) {
   let timer: number | undefined
   let hasFailed = false
   const program = startProgram<void, PuzzleMessage>({
-    chunks: ['run-puzzle', `puzzle-${puzzle.step}`],
+    chunks: [COMPILER, 'run-puzzle', `puzzle-${puzzle.step}`],
     moved: {},
     program: 'extras/site/puzzle/run-puzzle.ts',
     input: puzzle,

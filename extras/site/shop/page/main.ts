@@ -15,6 +15,7 @@ import { changeRecord, countTime, readRecords } from '../../saved-work/page/save
 import { readFile } from '../../saved-work/page/saved-work.ts'
 import { updateWork } from '../../saved-work/page/update-work.ts'
 import type { Say } from '../../saved-work/page/work-tools.ts'
+import { COMPILER } from '../../workers/compiler-chunk.ts'
 import type { ShopData } from '../shop-page.ts'
 import { createGoals } from './goals.ts'
 import { openManifest, resetManifest, savingTools } from './lesson-manifest.ts'
@@ -24,7 +25,7 @@ import { ShopPicture } from './shop-picture.ts'
 const TICK_MS = 100
 /** Nobody wants to wait for a minute until the cluster notices a dead node. */
 const FAULT_SPEED = 3
-const PROGRAM = { chunks: ['cluster', 'shop'], program: 'extras/site/shop/run-shop.ts', input: undefined }
+const PROGRAM = { chunks: [COMPILER, 'cluster', 'shop'], program: 'extras/site/shop/run-shop.ts', input: undefined }
 
 const screen = document.getElementById('lesson')!
 const data: ShopData = JSON.parse(screen.dataset.shop!)

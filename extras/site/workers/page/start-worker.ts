@@ -4,7 +4,7 @@
  */
 
 import { unpackText } from '#pages/linker/chunk.ts'
-import type { WorkerAnswer, WorkerQuestion, WorkerRequest } from '#pages/linker/program.ts'
+import type { ProgramToLoad, WorkerAnswer, WorkerQuestion, WorkerRequest } from '#pages/linker/program.ts'
 import type { SiteData } from '../../course-data/lab-data.ts'
 import { loadScript } from './load-script.ts'
 
@@ -30,35 +30,51 @@ export interface ProgramRequest<Sign> extends Omit<WorkerRequest, 'chunks'> {
   readonly onSign: (sign: Sign) => void
 }
 
-export function startProgram<Result, Sign>({
-  chunks,
-  onSign,
-  ...request
-}: ProgramRequest<Sign>): RunningProgram<Result> {
+/** A Worker that runs one program. The `chunks` of both methods are names of scripts. */
+export interface IdleWorker {
+  /** Loads a program ahead of time, so that its start need not wait for that. */
+  load(program: ProgramToLoad): void
+  start<Result, Sign>(request: ProgramRequest<Sign>): RunningProgram<Result>
+}
+
+export function startProgram<Result, Sign>(request: ProgramRequest<Sign>): RunningProgram<Result> {
+  return createWorker().start(request)
+}
+
+export function createWorker(): IdleWorker {
   // A page that was opened as a file may start no Worker from another file.
   const address = URL.createObjectURL(new Blob([WORKER_CODE], { type: 'text/javascript' }))
   const worker = new Worker(address)
   const questions = new Map<number, { resolve: (answer: never) => void; reject: (error: Error) => void }>()
   let asked = 0
-  const result = new Promise<Result>((resolve, reject) => {
+  let onSign: (sign: never) => void
+  const result = new Promise<unknown>((resolve, reject) => {
     // A Worker that may not start at all has no message.
     worker.onerror = ({ message }) => reject(new Error(!message || /EvalError/.test(message) ? FORBIDDEN : message))
     worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
       if ('answer' in data) questions.get(data.question)!.resolve(data.answer as never)
       else if ('refusal' in data) questions.get(data.question)!.reject(new Error(data.refusal))
-      else if ('sign' in data) onSign(data.sign as Sign)
+      else if ('sign' in data) onSign(data.sign as never)
       else if ('error' in data) reject(new Error(data.error))
-      else resolve(data.result as Result)
+      else resolve(data.result)
       // Its promise holds the answer, and a page may ask for hours.
       if ('question' in data) questions.delete(data.question)
     }
   })
-  Promise.all(chunks.map(loadText)).then(
-    (texts) => worker.postMessage({ ...request, chunks: texts } satisfies WorkerRequest),
-    (error) => worker.onerror?.(new ErrorEvent('error', { message: String(error) })),
-  )
-  return {
-    result,
+  // A Worker can fail before anybody has started it.
+  result.catch(() => {})
+
+  const sentChunks = new Set<string>()
+  let sent: Promise<unknown> = Promise.resolve()
+  const send = (message: ProgramToLoad | WorkerRequest) => {
+    const texts = Promise.all(message.chunks.filter((name) => !sentChunks.has(name)).map(loadText))
+    for (const name of message.chunks) sentChunks.add(name)
+    sent = Promise.all([texts, sent]).then(
+      ([chunks]) => worker.postMessage({ ...message, chunks }),
+      (error) => worker.onerror?.(new ErrorEvent('error', { message: String(error) })),
+    )
+  }
+  const running: Omit<RunningProgram<unknown>, 'result'> = {
     ask: (request) =>
       new Promise((resolve, reject) => {
         questions.set(asked, { resolve, reject })
@@ -67,6 +83,14 @@ export function startProgram<Result, Sign>({
     end() {
       worker.terminate()
       URL.revokeObjectURL(address)
+    },
+  }
+  return {
+    load: send,
+    start<Result, Sign>({ onSign: listener, ...request }: ProgramRequest<Sign>) {
+      onSign = listener
+      send(request)
+      return { ...running, result: result as Promise<Result> }
     },
   }
 }

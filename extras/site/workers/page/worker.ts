@@ -1,24 +1,41 @@
-/** The Worker's own code. All else comes as modules in the first message. */
+/** The Worker's own code. All else comes as modules in its messages. */
 import { parseChunk } from '#pages/linker/chunk.ts'
 import { readableStack } from '#pages/linker/evaluate.ts'
 import { createLinker } from '#pages/linker/linker.ts'
-import type { Host, Program, WorkerAnswer, WorkerQuestion, WorkerRequest } from '#pages/linker/program.ts'
+import type {
+  Host,
+  Program,
+  ProgramToLoad,
+  WorkerAnswer,
+  WorkerQuestion,
+  WorkerRequest,
+} from '#pages/linker/program.ts'
 
 const tell = (message: WorkerAnswer) => postMessage(message)
 let answer: (request: never) => Promise<unknown> = async () => {
   throw new Error('The program has not started yet.')
 }
 
-addEventListener('message', ({ data }: MessageEvent<WorkerRequest | WorkerQuestion>) => {
+let linker: ReturnType<typeof createLinker>
+
+addEventListener('message', ({ data }: MessageEvent<ProgramToLoad | WorkerRequest | WorkerQuestion>) => {
   if ('question' in data) void answerQuestion(data)
-  else void runProgram(data)
+  else if ('input' in data) void runProgram(data)
+  // If this fails, the run will fail, too, and tell the page.
+  else loadProgram(data).catch(() => {})
 })
 
-async function runProgram({ chunks, moved, program, input }: WorkerRequest): Promise<void> {
+async function loadProgram({ chunks, moved, program }: ProgramToLoad): Promise<Program<unknown, unknown>> {
+  const modules = new Map(chunks.flatMap((chunk) => [...parseChunk(chunk)]))
+  linker ??= createLinker(modules, moved)
+  for (const [path, text] of modules) if (linker.read(path) === undefined) linker.define(path, text)
+  await linker.load('kit/pages/linker/node/globals.ts')
+  return ((await linker.load(program)) as { run: Program<unknown, unknown> }).run
+}
+
+async function runProgram(request: WorkerRequest): Promise<void> {
   try {
-    const linker = createLinker(new Map(chunks.flatMap((chunk) => [...parseChunk(chunk)])), moved)
-    await linker.load('kit/pages/linker/node/globals.ts')
-    const { run } = (await linker.load(program)) as { run: Program<unknown, unknown> }
+    const run = await loadProgram(request)
     const host: Host = {
       ...linker,
       say: (sign) => tell({ sign }),
@@ -26,7 +43,7 @@ async function runProgram({ chunks, moved, program, input }: WorkerRequest): Pro
         answer = next
       },
     }
-    tell({ result: await run(input, host) })
+    tell({ result: await run(request.input, host) })
   } catch (error) {
     tell({ error: error instanceof Error ? `${error.message}\n${readableStack(error.stack)}` : String(error) })
   }

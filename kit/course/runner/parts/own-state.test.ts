@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compileModule } from '#loading/compile-module.ts'
+import { compileOwnCode } from '#loading/compile-own-code.ts'
 import { parseSource } from '#loading/parse-source.ts'
 import { type LabCode, withOurParts } from './judged-code.ts'
 import { ownStateOf, solutionWithOwnFields, usesOwnState } from './own-state.ts'
@@ -40,7 +40,7 @@ it.each([
   expect(tasks.map((part) => usesOwnState(code, part))).toEqual([false, true, true])
   // A page reads our file with this stricter parser.
   expect(parseSource(solutionWithOwnFields(code, FILE), { checksNames: true }).error).toBeUndefined()
-  const mixed = compileModule(withOurParts(code, [tasks[1]!])!.get(FILE)!, 'queue.ts')
+  const mixed = compileOwnCode(withOurParts(code, [tasks[1]!])!.get(FILE)!, 'queue.ts')
   expect(new Function('exports', `${mixed}; const queue = new Queue(); queue.move(); return queue.pop()`)({})).toBe(1)
 })
 
