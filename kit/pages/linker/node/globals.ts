@@ -16,3 +16,8 @@ const process = {
 
 useQuickTexts(Buffer)
 Object.assign(globalThis, { Buffer, global: globalThis, process, setImmediate })
+
+// Safari lacks the symbols of `using`.
+for (const name of ['dispose', 'asyncDispose']) {
+  if (!(name in Symbol)) Object.assign(Symbol, { [name]: Symbol.for(`Symbol.${name}`) })
+}
