@@ -108,7 +108,7 @@ function refuseOtherFolder(folder: string): void {
   }
   if (hasLostHashes(folder)) {
     throw new UsageError(
-      `Nothing was written. ${folder} has lost its hidden file ${HANDED_OUT}, so a new version would undo your changes there.\n` +
+      `Nothing was written. The hidden file ${HANDED_OUT} in ${folder} is missing or damaged, so a new version would undo your changes there.\n` +
         'Put that file back, from Git or from a copy that you have handed out. Or name an empty folder, and make your changes again.',
     )
   }

@@ -70,13 +70,17 @@ it.each([
   expect(readFiles(folder)).toEqual(before)
 })
 
-it("refuses an edition that has lost its hashes, because it would undo the teacher's changes", async () => {
-  writeLab3({ 'kit/workshop/update/take-edition.ts': '', 'labs/03-scheduler/.stubs/queue.ts': '' })
-  rmSync(join(folder, HANDED_OUT))
-  const before = readFiles(folder)
-  await expect(main(['--out', folder])).rejects.toThrow(`has lost its hidden file ${HANDED_OUT}`)
-  expect(readFiles(folder)).toEqual(before)
-})
+it.each(['missing', 'damaged'])(
+  "refuses an edition whose hashes are %s, to keep the teacher's changes",
+  async (state) => {
+    writeLab3({ 'kit/workshop/update/take-edition.ts': '', 'labs/03-scheduler/.stubs/queue.ts': '' })
+    if (state === 'missing') rmSync(join(folder, HANDED_OUT))
+    else writeFileSync(join(folder, HANDED_OUT), '<<<<<<< HEAD')
+    const before = readFiles(folder)
+    await expect(main(['--out', folder])).rejects.toThrow(`${HANDED_OUT} in ${folder} is missing or damaged`)
+    expect(readFiles(folder)).toEqual(before)
+  },
+)
 
 it('names what a change removes, and how to keep it', () => {
   const before = { labs: labs(3), withCheckpoints: true, withRecipes: true }

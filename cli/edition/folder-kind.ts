@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { HANDED_OUT, labNames, STUBS } from '#course/stubs/stub-tree.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
+import { handedOutHashes } from './handed-out-hashes.ts'
 
 /** Whether an edition may be written here without covering what somebody else has put there. */
 export function isFree(folder: string): boolean {
@@ -24,5 +25,5 @@ export function hasEdition(folder: string): boolean {
 
 /** The editions of version 0.2 never had hashes. They also lack the updater, which came with the hashes. */
 export function hasLostHashes(folder: string): boolean {
-  return existsSync(join(folder, 'kit/workshop/update/take-edition.ts')) && !existsSync(join(folder, HANDED_OUT))
+  return existsSync(join(folder, 'kit/workshop/update/take-edition.ts')) && !handedOutHashes(folder)
 }

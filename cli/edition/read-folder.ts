@@ -3,21 +3,20 @@
  * A file's hash is its id. Of most files that were handed out, only that hash is known.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { HANDED_OUT, STUBS } from '#course/stubs/stub-tree.ts'
 import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { KIT_FOLDERS } from '#kit/kit-folders.ts'
 import { listFiles } from '#kit/system/file-tree.ts'
 import { setAside } from '#kit/system/files.mjs'
-import { isJunk } from '#kit/system/junk-files.ts'
 import type { Contents } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
 import { hasEdition } from './folder-kind.ts'
+import { type Hashes, handedOutHashes } from './handed-out-hashes.ts'
 
 /** By path from the folder. */
 export type Files = ReadonlyMap<string, string | Buffer>
-type Hashes = Readonly<Record<string, string>>
 
 /** Hashes of the files that the teacher had changed in earlier versions, one a line. They are no work of a student. */
 export const TEACHERS_VERSIONS = '.handed-out-before'
@@ -101,19 +100,8 @@ function baseOf(hashes: Hashes | undefined, present: Tree, target: Tree): Tree {
 /** Returns undefined if the file is missing or damaged. A damaged one is set aside, with a note. */
 function readHashes(folder: string, notes: string[]): Hashes | undefined {
   const file = join(folder, HANDED_OUT)
-  if (!existsSync(file)) return undefined
-  try {
-    const hashes: unknown = JSON.parse(readFileSync(file, 'utf8'))
-    const isFile = (path: string) => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() ?? true
-    const isEntry = ([path, hash]: [string, unknown]) => typeof hash === 'string' && isFile(path)
-    const isObject = typeof hashes === 'object' && hashes !== null && !Array.isArray(hashes)
-    if (isObject && Object.entries(hashes).every(isEntry)) {
-      // Earlier versions handed out the junk of the teacher's folder.
-      return Object.fromEntries(Object.entries(hashes).filter(([path]) => !isJunk(path)))
-    }
-  } catch {
-    // It is set aside below.
-  }
+  const hashes = handedOutHashes(folder)
+  if (hashes || !existsSync(file)) return hashes
   const aside = basename(setAside(file))
   notes.push(
     `${HANDED_OUT} was damaged, and is now ${aside}. Your work in labs/*/src and your record of lessons ` +
