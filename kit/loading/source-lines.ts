@@ -7,10 +7,11 @@
  */
 import { decode } from '@jridgewell/sourcemap-codec'
 
-/** An offset in the compiled code, and the line of the source that it comes from. Both count from 0. */
+/** An offset in the compiled code, and the line and column of the source that it comes from. All count from 0. */
 interface Place {
   readonly offset: number
   readonly line: number
+  readonly column: number
 }
 
 /** After other characters, a line break can change the meaning, as it does after `return`. */
@@ -26,10 +27,12 @@ export function onSourceLines(code: string, mappings: string): string {
   const pieces: string[] = []
   let copied = 0
   let currentLine = 0
-  for (const { offset, line } of inSourceOrder(placesForBreaks(code, mappings))) {
+  for (const { offset, line, column } of inSourceOrder(placesForBreaks(code, mappings))) {
     const piece = joined.slice(copied, offset)
     currentLine += piece.split('\n').length - 1
-    pieces.push(piece, '\n'.repeat(Math.max(0, line - currentLine)))
+    pieces.push(piece)
+    // The indentation is for the debugger, which shows this code.
+    if (line > currentLine) pieces.push('\n'.repeat(line - currentLine), ' '.repeat(column))
     copied = offset
     currentLine = Math.max(line, currentLine)
   }
@@ -45,7 +48,7 @@ function placesForBreaks(code: string, mappings: string): Place[] {
   }
   return decode(mappings)
     .flatMap((segments, index) =>
-      segments.map(([column, , line = 0]) => ({ offset: lineStarts[index]! + column, line })),
+      segments.map(([start, , line = 0, column = 0]) => ({ offset: lineStarts[index]! + start, line, column })),
     )
     .filter(allowsBreak)
 }
