@@ -1,6 +1,8 @@
 /**
  * Random numbers from a seed, so that every random test can be replayed: same seed, same run.
  */
+import { randomNumbers } from '#kit/random-numbers.ts'
+
 export interface Random {
   readonly seed: number
   /** In [0, 1). */
@@ -18,16 +20,8 @@ export interface Random {
  */
 const runSeed = Number(process.env.RUN_SEED ?? 0)
 
-/** mulberry32: 32 bits of state, small and good enough to shuffle test cases. */
 export function createRandom(seed: number, salt = runSeed): Random {
-  let state = (seed ^ salt) >>> 0
-  const next = () => {
-    state = (state + 0x6d2b79f5) >>> 0
-    let mixed = state
-    mixed = Math.imul(mixed ^ (mixed >>> 15), mixed | 1)
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
-  }
+  const next = randomNumbers(seed ^ salt)
   const below = (bound: number) => Math.floor(next() * bound)
   return {
     seed,

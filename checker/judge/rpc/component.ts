@@ -5,6 +5,7 @@
 import { join } from 'node:path'
 import { BroadcastChannel } from 'node:worker_threads'
 import { expect } from 'vitest'
+import { simulateGlobalsIn } from '#kit/simulated-globals.ts'
 import { waitAlsoFor } from '#simulation/event-loop.ts'
 import { FIRST, Peer } from './peer.ts'
 import { makePipes, openPipe } from './pipe.ts'
@@ -89,6 +90,10 @@ function openComponent(pipesFolder: string, methods: ReadonlySet<string>): Compo
     isSimulated = true
     return peer.runPromises()
   })
+  simulateGlobalsIn((seed, instead) => {
+    ask('simulateGlobals', seed, instead)
+    return () => void ask('endSimulation')
+  })
   const keepTurning = () => {
     if (turning || closed) return
     if (!peer.hasPromises) {
@@ -131,6 +136,7 @@ function openComponent(pipesFolder: string, methods: ReadonlySet<string>): Compo
     close() {
       closed = true
       waitAlsoFor(undefined)
+      simulateGlobalsIn(undefined)
       pipe.close()
     },
   }

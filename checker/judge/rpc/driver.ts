@@ -3,6 +3,7 @@
  * bundles it with the submission's files, as the module `submission:files`.
  */
 import { files } from 'submission:files'
+import { type EndSimulation, type Instead, simulateGlobals } from '#kit/simulated-globals.ts'
 import { hasMethodAmong } from './members.ts'
 import { Peer } from './peer.ts'
 import { openPipe } from './pipe.ts'
@@ -18,6 +19,7 @@ let knownMethods: readonly string[] = []
 /** The requests of the judge. Paths are relative to `src`. */
 class Submission {
   readonly #loaded = new Map<string, Exports>()
+  #endSimulation: EndSimulation | undefined
 
   /** Rejects with the error that the file throws while it loads. */
   async load(path: string, methods: readonly string[]): Promise<void> {
@@ -41,6 +43,14 @@ class Submission {
 
   construct(path: string, name: string, ...args: unknown[]): unknown {
     return Reflect.construct(this.#functionOf(path, name), args)
+  }
+
+  simulateGlobals(seed: number, instead: Instead): void {
+    this.#endSimulation = simulateGlobals(seed, instead)
+  }
+
+  endSimulation(): void {
+    this.#endSimulation?.()
   }
 
   /** Gives promises time to settle. The answer names those that have. */

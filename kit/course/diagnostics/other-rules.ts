@@ -31,6 +31,7 @@ function realTime(node: ts.Node, checker: ts.TypeChecker): string | undefined {
   // Each chapter hands over its time in its own way.
   if (text.includes('startApiServer'))
     return `${lead} An API server needs no timer, and takes the time from \`timestamp()\`.`
+  if (text.includes('createRaft')) return `${lead} Count the calls of \`tick\` instead.`
   if (isClock) return `${lead} Take the time from \`clock.now()\`.`
   const timer = /\bpause\b/.test(text) ? '`await pause(clock, ms, signal)`' : '`clock.setTimer(ms, callback)`'
   return `${lead} So this timer never fires in time. Use ${timer}${name === 'setInterval' ? ', again and again' : ''}.`
