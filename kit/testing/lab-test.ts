@@ -39,6 +39,8 @@ export interface LabTestContext {
   seed(value: number): void
   /** Records the path of a page that shows the run, from the repository's root. */
   trace(path: string): void
+  /** Sets the function that tells how far the run has come, for the report about a loop that does not end. */
+  lastEvents(tell: () => readonly string[]): void
 }
 
 /** Writes a page that shows the run of a failed test, and returns its path from the repository's root. */
@@ -85,6 +87,8 @@ function withNotes(texts: TestTexts): TestTexts {
 declare global {
   /** The learner's parts that the running test has called. They add themselves: `kit/loading/call-records.ts`. */
   var calledParts: Set<string> | undefined
+  /** The seed and the last events of the running test, as far as it has noted them. */
+  var describeRun: (() => readonly string[]) | undefined
 }
 
 declare module 'vitest' {
@@ -126,6 +130,11 @@ function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' |
     noted = {}
     const called = new Set<string>()
     globalThis.calledParts = called
+    let lastEvents = (): readonly string[] => []
+    globalThis.describeRun = () => [
+      ...(task.meta.seed === undefined ? [] : [`The seed was ${task.meta.seed}.`]),
+      ...lastEvents(),
+    ]
     try {
       await run({
         seed(value) {
@@ -133,6 +142,9 @@ function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' |
         },
         trace(path) {
           task.meta.trace = path
+        },
+        lastEvents(tell) {
+          lastEvents = tell
         },
       })
       task.meta.finished = true

@@ -26,6 +26,8 @@ export interface Printed {
   readonly earlyOutput?: readonly string[] | undefined
 }
 
+export type EndedTest = Pick<TestOutcome, 'title' | 'state'>
+
 export interface TestFailure {
   /** `AssertionError`, `TypeError`, … */
   readonly name: string
@@ -45,6 +47,8 @@ export interface TestFailure {
   readonly imports?: readonly string[] | undefined
   /** If this failure has ended a whole test file: the title of the test that was running. */
   readonly during?: string | undefined
+  /** If a loop has ended a whole test file: the tests that had ended before. */
+  readonly earlier?: readonly EndedTest[] | undefined
   /** If this failure has ended a whole test file: what the code had printed until then. */
   readonly printed?: Printed | undefined
 }
@@ -367,11 +371,13 @@ export function stuckMessage(test: string | undefined, silentMs: number): string
 }
 
 /** @param test the one that was running */
-export function loopFailure(loop: LoopPlace, test: string | undefined): TestFailure {
+/** @param run lines about the test's run. By default, they are about the test that runs in this thread */
+export function loopFailure(loop: LoopPlace, test: string | undefined, run = globalThis.describeRun?.()): TestFailure {
   const { symbol, ...code } = loop
   const which = symbol ? `A loop in \`${symbol}\`` : 'A loop'
   const message = `${which} was still running after ${LOOP_LIMIT_MS / 1000} seconds. Is it an endless loop?`
-  return { name: 'Error', message: test ? `${message} The test was "${test}".` : message, code, loop, during: test }
+  const lines = test ? [`${message} The test was "${test}".`, ...(run ?? [])] : [message]
+  return { name: 'Error', message: lines.join('\n'), code, loop, during: test }
 }
 
 /** Whether it comes from `stuckMessage` or `loopFailure`. */

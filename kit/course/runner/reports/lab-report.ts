@@ -13,7 +13,7 @@ import { lacksFile, mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus 
 import { isFirstTaskDone } from '../parts/first-task.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
 import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows } from './failure-report.ts'
-import { printedLines } from './printed-output.ts'
+import { isLong, printedLines } from './printed-output.ts'
 import { testRows } from './test-rows.ts'
 
 /** Below a list of steps. */
@@ -79,7 +79,9 @@ export function stepReport(
     const verdict = [line, ...warning, ...skippedReport(outcome, paint, width)]
     const blocks = showOutput || isPartlyTested ? passingBlocks(outcome, paint, width - 8) : []
     if (isPartlyTested || (showOutput && aboutTests.length > 0)) blocks.push({ rows: aboutTests })
-    return blocks.length > 0 ? [...verdict, '', ...indent(blockLines(blocks, paint, width - 8), 6)] : verdict
+    if (blocks.length === 0) return verdict
+    const again = isLong(printedLines(outcome, paint, width - 8)) ? ['', line] : []
+    return [...verdict, '', ...indent(blockLines(blocks, paint, width - 8), 6), ...again]
   }
   const otherFaults = outcome.harm ? warningAbout(outcome.harm, outcome.shown?.title ?? '') : ''
   const next = [...aboutTests, ...nextRows(outcome, paint, watching, guideLine)]

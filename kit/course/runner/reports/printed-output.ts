@@ -11,6 +11,13 @@ import {
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 
+const MAX_LINES_BELOW_RESULT = 12
+
+/** Such output would push the result off the screen, so it stands above the result. */
+export function isLong(printed: readonly string[]): boolean {
+  return printed.length > MAX_LINES_BELOW_RESULT
+}
+
 /** The output of the test that the report is about. Empty if the code has printed nothing in any test. */
 export function printedLines(outcome: StepOutcome, paint: Paint, width: number): string[] {
   const ofProblem = reportedProblem(outcome)?.printed

@@ -7,6 +7,7 @@ import { setMaxListeners } from 'node:events'
 import { BroadcastChannel } from 'node:worker_threads'
 import { afterAll, afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
 import { limitLoops } from '#loading/loop-limit.ts'
+import type { EndedTest } from '../outcomes/outcome.ts'
 import { HEARTBEAT_MS, SIGNS_CHANNEL, type SignOfLife } from './signs-of-life.ts'
 import { recordOutput } from './test-output.ts'
 
@@ -34,12 +35,15 @@ channel.unref()
 const file = expect.getState().testPath ?? ''
 let test: string | undefined
 let hasFailed = false
+const earlier: EndedTest[] = []
 // Its own parts must be the learner's; see kit/loading/stand-ins.ts.
 globalThis.judgedStep = inject('stepOf')?.[file]
-const post = (more?: Pick<SignOfLife, 'loop' | 'printed'>) => channel.postMessage({ file, test, ...more })
+const post = (more?: Omit<SignOfLife, 'file' | 'test'>) => channel.postMessage({ file, test, ...more })
 // Plain Vitest prints the output itself.
 const output = inject('ownCode') ? undefined : recordOutput((printed) => post({ printed }))
-const startLoop = limitLoops((loop) => post({ loop, printed: output?.read() }))
+const startLoop = limitLoops((loop) =>
+  post({ loop, run: globalThis.describeRun?.(), earlier, printed: output?.read() }),
+)
 Object.assign(globalThis, { startLoop, forgetOutput: output?.beginTest })
 
 beforeEach(({ task, skip }) => {
@@ -50,6 +54,8 @@ beforeEach(({ task, skip }) => {
 })
 afterEach(({ task }) => {
   test = undefined
+  const state = task.result?.state
+  earlier.push({ title: titleOf(task), state: state === 'pass' ? 'passed' : state === 'fail' ? 'failed' : 'skipped' })
   hasFailed ||= task.result?.state === 'fail' && !task.meta.finished
   task.meta.printed = output?.read()
 })

@@ -248,7 +248,7 @@ function startRun(
     if (sign.printed) collector.notePrinted(sign.file, sign.printed)
     if (!sign.loop) return
     hasLooped = true
-    collector.giveUp(sign.file, loopFailure(sign.loop, sign.test))
+    collector.giveUp(sign.file, { ...loopFailure(sign.loop, sign.test, sign.run), earlier: sign.earlier })
     reportEnded()
   })
   const watchdog = setInterval(lookForBlockedWorkers, LOOK_EVERY_MS)

@@ -9,7 +9,7 @@
 import { url as inspectorUrl } from 'node:inspector'
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import type { LoopPlace } from '#loading/loop-limit.ts'
-import type { Printed } from '../outcomes/outcome.ts'
+import type { EndedTest, Printed } from '../outcomes/outcome.ts'
 
 /** It joins the threads of this process, and no other process. */
 export const SIGNS_CHANNEL = 'brain-and-muscle.signs-of-life'
@@ -58,6 +58,9 @@ export interface SignOfLife {
   readonly test: string | undefined
   /** A loop that the worker has given up. */
   readonly loop?: LoopPlace
+  /** With a loop: the lines about the test's run, and the tests that have ended before it. */
+  readonly run?: readonly string[]
+  readonly earlier?: readonly EndedTest[]
   /** What the code has printed so far, if that is news. */
   readonly printed?: Printed
 }

@@ -23,8 +23,8 @@ it('keeps the last calls whole, and says how many are left out', () => {
   output.beginTest()
   for (let round = 1; round <= 1000; round++) console.log(`round ${round}\nends`)
   const lines = output.read().output
-  expect(lines.slice(0, 3)).toEqual(['… (900 earlier calls left out)', 'round 901', 'ends'])
-  expect(lines).toHaveLength(201)
+  expect(lines.slice(0, 3)).toEqual(['… (950 earlier calls left out)', 'round 951', 'ends'])
+  expect(lines).toHaveLength(101)
   expect(onPrint.mock.calls[0]).toEqual([{ earlyOutput: [], output: ['round 1', 'ends'] }])
 })
 

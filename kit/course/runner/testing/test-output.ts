@@ -8,7 +8,8 @@ import { captureConsole } from '../../diagnostics/capture-console.ts'
 import { formatValues, MAX_CALL_LENGTH } from '../../diagnostics/format-values.ts'
 import type { Printed } from '../outcomes/outcome.ts'
 
-const MAX_CALLS = 100
+/** The last call is kept, however many lines it has. */
+const MAX_LINES = 100
 /** The limit leaves room for other calls beside the longest one. */
 const MAX_LENGTH = 2 * MAX_CALL_LENGTH
 /** `onPrint` hears of each of a test's first calls, and after these at most once in each interval. */
@@ -46,12 +47,18 @@ class LastCalls {
   count = 0
   readonly #texts: string[] = []
   #length = 0
+  #lineCount = 0
 
   add(text: string): void {
     this.count++
     this.#texts.push(text)
     this.#length += text.length
-    while (this.#texts.length > MAX_CALLS || this.#length > MAX_LENGTH) this.#length -= this.#texts.shift()!.length
+    this.#lineCount += text.split('\n').length
+    while (this.#texts.length > 1 && (this.#lineCount > MAX_LINES || this.#length > MAX_LENGTH)) {
+      const oldest = this.#texts.shift()!
+      this.#length -= oldest.length
+      this.#lineCount -= oldest.split('\n').length
+    }
   }
 
   lines(): string[] {
