@@ -37,7 +37,7 @@ describe('the mutants', () => {
     expect(run.results.length, run.stderr).toBe(chosen.length)
   })
 
-  it('of a whole Raft are caught in the stage that they belong to', () => {
+  it('of a whole Raft are caught by the scenario that is made for them', () => {
     const elsewhere = chosen.filter(({ step, name, caughtBy }) => {
       const result = run.results.find((each) => each.step === step.id && each.name === name)
       return step.id === '1.15' && !result?.detail.startsWith(caughtBy!)

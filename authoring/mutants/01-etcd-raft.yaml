@@ -1955,7 +1955,7 @@
   name: counts-a-vote-twice
   mistake: Counts messages instead of voters, so a repeated vote counts twice.
   source: "ktoso/akka-raft#45"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: elects nobody without a majority, and goes on trying"
   demo: true
   file: whole-raft.ts
   find: "this.#votes.add(from)"
@@ -1964,7 +1964,7 @@
   name: counts-old-votes
   mistake: Counts a late vote from an earlier term.
   source: "ktoso/akka-raft#46"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: counts each voter once, and only in its term"
   file: whole-raft.ts
   find: "else if (message.term < this.#term) return"
   replace: "else if (message.term < this.#term && message.type !== 'VoteResponse') return"
@@ -1972,7 +1972,7 @@
   name: keeps-votes-of-last-election
   mistake: Keeps the votes of its last election when it begins another.
   source: "ktoso/akka-raft#45"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: takes its times from the host"
   file: whole-raft.ts
   find: "this.#votes = new Set([this.#host.id])"
   replace: "this.#votes.add(this.#host.id)"
@@ -1980,7 +1980,7 @@
   name: forgets-vote-when-it-follows
   mistake: Forgets its vote when it hears the leader, so it can vote again in the term.
   source: "camunda/camunda#5356"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: gives no second vote to a late request"
   file: whole-raft.ts
   find: "this.#leader = leader"
   replace: "this.#leader = leader\n    this.#votedFor = null"
@@ -1988,7 +1988,7 @@
   name: candidate-forgets-own-vote
   mistake: Forgets its vote for itself when it steps down within the term.
   source: "ktoso/akka-raft#56"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: gives no second vote to a late request"
   file: whole-raft.ts
   find: "this.#role = 'follower'\n    this.#leader = null"
   replace: "if (this.#votedFor === this.#host.id) this.#votedFor = null\n    this.#role = 'follower'\n    this.#leader = null"
@@ -1996,7 +1996,7 @@
   name: half-is-a-majority
   mistake: Takes half of an even number of members for a majority.
   source: Raft §5.2
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
   file: whole-raft.ts
   find: "Math.floor(this.#host.members.length / 2) + 1"
   replace: "Math.ceil(this.#host.members.length / 2)"
@@ -2005,7 +2005,7 @@
   mistake: Restarts its election timer even if it refuses the vote.
   source: Jon Gjengset, Students' Guide to Raft
   hint: stage 1
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: restarts its election timer only for its leader and for its vote"
   file: whole-raft.ts
   find: "this.#host.send({ type: 'VoteResponse', granted, ...this.#envelope(request.from) })"
   replace: "this.#resetElectionTimer()\n    this.#host.send({ type: 'VoteResponse', granted, ...this.#envelope(request.from) })"
@@ -2013,7 +2013,7 @@
   name: old-leader-restarts-timer
   mistake: Restarts its election timer for a leader of an older term.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: restarts its election timer only for its leader and for its vote"
   file: whole-raft.ts
   find: "const { prevLogIndex, prevLogTerm } = request"
   replace: "const { prevLogIndex, prevLogTerm } = request\n    this.#resetElectionTimer()"
@@ -2021,7 +2021,7 @@
   name: vote-does-not-restart-timer
   mistake: Does not restart its election timer when it gives its vote.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: elects nobody without a majority, and goes on trying"
   file: whole-raft.ts
   find: "this.#setTerm(this.#term, request.from)\n      this.#resetElectionTimer()"
   replace: "this.#setTerm(this.#term, request.from)"
@@ -2029,7 +2029,7 @@
   name: candidate-waits-for-ever
   mistake: Begins no second election after a split vote.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: keeps and elects a leader with the smallest majority"
   file: whole-raft.ts
   find: "if (this.#ticksToElection <= 0) this.#startElection()"
   replace: "if (this.#ticksToElection <= 0 && this.#role === 'follower') this.#startElection()"
@@ -2037,7 +2037,7 @@
   name: ignores-term-of-answers
   mistake: Compares the terms of requests, but not those of answers.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: compares the term of every message, in every role"
   file: whole-raft.ts
   find: "if (message.term > this.#term) {"
   replace: "if (message.term > this.#term && !message.type.endsWith('Response')) {"
@@ -2045,7 +2045,7 @@
   name: old-vote-blocks-new-term
   mistake: Keeps its vote when it adopts a newer term, so it refuses every later candidate.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
   file: whole-raft.ts
   find: "this.#setTerm(message.term, null)"
   replace: "this.#setTerm(message.term, this.#votedFor)"
@@ -2053,7 +2053,7 @@
   name: follows-an-old-leader
   mistake: Accepts the requests of a leader of an older term.
   source: "ktoso/akka-raft#47"
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: compares the term of every message, in every role"
   file: whole-raft.ts
   find: "const { prevLogIndex, prevLogTerm } = request\n    if (request.term < this.#term) {"
   replace: "const { prevLogIndex, prevLogTerm } = request\n    if (request.term < 0) {"
@@ -2061,7 +2061,7 @@
   name: fixed-timeout
   mistake: Has the same election timeout each time.
   source: Raft §5.2
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: elects nobody without a majority, and goes on trying"
   file: whole-raft.ts
   find: "Math.floor(random() * electionTicks)"
   replace: "this.#host.members.indexOf(this.#host.id)"
@@ -2069,7 +2069,7 @@
   name: never-steps-down
   mistake: Goes on leading without a majority.
   source: Ongaro's thesis §6.2
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
   file: whole-raft.ts
   find: "if (heard < this.#majority) this.#stepDown()"
   replace: "if (heard < 1) this.#stepDown()"
@@ -2077,15 +2077,215 @@
   name: does-not-count-itself
   mistake: Steps down although it forms a majority together with its followers.
   source: Ongaro's thesis §6.2
-  caughtBy: Stage 1 of 5
+  caughtBy: "Stage 1 of 5, elections: keeps and elects a leader with the smallest majority"
   file: whole-raft.ts
   find: "let heard = 1"
   replace: "let heard = 0"
 - step: "1.15"
+  name: deposed-leader-names-itself
+  mistake: Goes on naming itself as the leader after it has stepped down.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
+  file: whole-raft.ts
+  find: "if (heard < this.#majority) this.#stepDown()"
+  replace: "if (heard < this.#majority) {\n      this.#stepDown()\n      this.#leader = this.#host.id\n    }"
+- step: "1.15"
+  name: names-leader-of-earlier-term
+  mistake: Keeps the name of its leader when it adopts a newer term.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
+  file: whole-raft.ts
+  find: "this.#role = 'follower'\n    this.#leader = null"
+  replace: "if (this.#role === 'leader') this.#leader = null\n    this.#role = 'follower'"
+- step: "1.15"
+  name: candidate-names-old-leader
+  mistake: Keeps the name of its leader when it begins an election.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
+  file: whole-raft.ts
+  find: "this.#role = 'candidate'\n    this.#leader = null"
+  replace: "this.#role = 'candidate'"
+- step: "1.15"
+  name: names-the-candidate
+  mistake: Names a candidate as the leader as soon as it has voted for it.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#setTerm(this.#term, request.from)"
+  replace: "this.#setTerm(this.#term, request.from)\n      this.#leader = request.from"
+- step: "1.15"
+  name: leader-names-nobody
+  mistake: Does not name itself while it leads.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#leader = this.#host.id"
+  replace: ""
+- step: "1.15"
+  name: rare-heartbeats
+  mistake: Sends heartbeats half as often as the host asks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#ticksToHeartbeat = this.#host.heartbeatTicks"
+  replace: "this.#ticksToHeartbeat = 2 * this.#host.heartbeatTicks"
+- step: "1.15"
+  name: own-heartbeat-ticks
+  mistake: Has a number of its own in the place of the host's heartbeatTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: takes its times from the host"
+  file: whole-raft.ts
+  find: "this.#ticksToHeartbeat = this.#host.heartbeatTicks"
+  replace: "this.#ticksToHeartbeat = 2"
+- step: "1.15"
+  name: own-election-ticks
+  mistake: Has a number of its own in the place of the host's electionTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: takes its times from the host"
+  file: whole-raft.ts
+  find: "electionTicks + Math.floor(random() * electionTicks)"
+  replace: "10 + Math.floor(random() * 10)"
+- step: "1.15"
+  name: short-timeouts
+  mistake: Draws timeouts that can be shorter than electionTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: replaces a leader that is cut off, and that leader steps down"
+  file: whole-raft.ts
+  find: "electionTicks + Math.floor(random() * electionTicks)"
+  replace: "Math.floor((0.5 + random()) * electionTicks)"
+- step: "1.15"
+  name: long-timeouts
+  mistake: Draws timeouts of up to three times electionTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects nobody without a majority, and goes on trying"
+  file: whole-raft.ts
+  find: "Math.floor(random() * electionTicks)"
+  replace: "Math.floor(random() * 2 * electionTicks)"
+- step: "1.15"
+  name: no-timer-at-start
+  mistake: Begins an election with its first tick.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
+  replace: "this.#lastApplied = snapshot.index"
+- step: "1.15"
+  name: rival-restarts-timer
+  mistake: Restarts its election timer when it refuses a rival of its present term.
+  source: Jon Gjengset, Students' Guide to Raft
+  caughtBy: "Stage 1 of 5, elections: restarts its election timer only for its leader and for its vote"
+  file: whole-raft.ts
+  find: "if (granted) {"
+  replace: "if (request.term === this.#term) this.#resetElectionTimer()\n    if (granted) {"
+- step: "1.15"
+  name: answer-restarts-timer
+  mistake: Restarts its election timer when a vote is refused.
+  source: Raft figure 2
+  caughtBy: "Stage 1 of 5, elections: restarts its election timer only for its leader and for its vote"
+  file: whole-raft.ts
+  find: "if (this.#role !== 'candidate' || !granted) return"
+  replace: "if (this.#role === 'candidate') this.#resetElectionTimer()\n    if (this.#role !== 'candidate' || !granted) return"
+- step: "1.15"
+  name: counts-refused-votes
+  mistake: Counts a refusal as a vote.
+  source: Raft figure 2
+  caughtBy: "Stage 1 of 5, elections: counts each voter once, and only in its term"
+  file: whole-raft.ts
+  find: "if (this.#role !== 'candidate' || !granted) return"
+  replace: "if (this.#role !== 'candidate') return"
+- step: "1.15"
+  name: follower-counts-votes
+  mistake: Counts a late vote although it is no longer a candidate.
+  source: Raft figure 4
+  caughtBy: "Stage 1 of 5, elections: is not kept in office by late answers"
+  file: whole-raft.ts
+  find: "if (this.#role !== 'candidate' || !granted) return"
+  replace: "if (this.#role === 'leader' || !granted) return"
+- step: "1.15"
+  name: candidate-ignores-winner
+  mistake: Stays a candidate when it hears the leader of its term.
+  source: Raft figure 2
+  caughtBy: "Stage 1 of 5, elections: gives no second vote to a late request"
+  file: whole-raft.ts
+  find: "this.#stepDown()\n    this.#leader = leader"
+  replace: "this.#leader = leader"
+- step: "1.15"
+  name: old-request-deposes
+  mistake: Steps down for a request of an older term.
+  source: Raft §5.1
+  caughtBy: "Stage 1 of 5, elections: compares the term of every message, in every role"
+  file: whole-raft.ts
+  find: "const { prevLogIndex, prevLogTerm } = request"
+  replace: "const { prevLogIndex, prevLogTerm } = request\n    if (this.#role === 'leader') this.#stepDown()"
+- step: "1.15"
+  name: old-answers-are-signs-of-life
+  mistake: Takes an answer from an earlier term as a sign that it still has its majority.
+  source: Ongaro's thesis §6.2
+  caughtBy: "Stage 1 of 5, elections: is not kept in office by late answers"
+  file: whole-raft.ts
+  find: "if (message.term > this.#term) {"
+  replace: "const progress = this.#progress.get(message.from)\n    if (progress) progress.silentTicks = 0\n    if (message.term > this.#term) {"
+- step: "1.15"
+  name: answers-with-term-of-request
+  mistake: Answers an old request with that request's term, so its sender learns nothing.
+  source: given/whole-raft/messages.ts
+  caughtBy: "Stage 1 of 5, elections: compares the term of every message, in every role"
+  file: whole-raft.ts
+  find: "granted, ...this.#envelope(request.from) })"
+  replace: "granted, ...this.#envelope(request.from), term: request.term })"
+- step: "1.15"
+  name: asks-itself
+  mistake: Sends its messages to itself, too.
+  source: given/whole-raft/messages.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "host.members.filter((id) => id !== host.id)"
+  replace: "host.members"
+- step: "1.15"
+  name: leaves-out-a-number
+  mistake: Leaves out a number that it does not use.
+  source: given/whole-raft/messages.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "rejectedIndex: 0,\n      conflict: NO_CONFLICT,"
+  replace: "conflict: NO_CONFLICT,"
+- step: "1.15"
+  name: reads-the-clock
+  mistake: Takes the time from Date.now.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#ticksToHeartbeat = this.#host.heartbeatTicks"
+  replace: "this.#ticksToHeartbeat = Math.min(this.#host.heartbeatTicks, Date.now())"
+- step: "1.15"
+  name: sets-a-timer
+  mistake: Repeats its heartbeats with a real timer.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.propose('')"
+  replace: "this.propose('')\n    setTimeout(() => this.#broadcast(), 20)"
+- step: "1.15"
+  name: changes-a-message
+  mistake: Changes a message that it has received.
+  source: given/whole-raft/messages.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "const { prevLogIndex, prevLogTerm } = request"
+  replace: "const { prevLogIndex, prevLogTerm } = request\n    ;(request.entries as Entry[]).length = request.entries.length"
+- step: "1.15"
+  name: changes-stored-entries
+  mistake: Uses the array of the stored entries as its log.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#log = [...entries]"
+  replace: "this.#log = entries as Entry[]"
+- step: "1.15"
   name: heartbeat-skips-the-check
   mistake: Accepts a heartbeat without comparing the logs.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
   file: whole-raft.ts
   find: "if (!isCovered && this.#termAt(prevLogIndex) !== prevLogTerm) {"
   replace: "if (!isCovered && request.entries.length > 0 && this.#termAt(prevLogIndex) !== prevLogTerm) {"
@@ -2093,7 +2293,7 @@
   name: always-truncates
   mistake: Deletes all entries after those of a request, although the request may be old.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
   file: whole-raft.ts
   find: "if (firstNew !== -1) this.#append(entries.slice(firstNew))"
   replace: "if (entries.length > 0) this.#append(entries)"
@@ -2101,7 +2301,7 @@
   name: keeps-conflicting-entries
   mistake: Takes only the entries beyond the end of its log, and keeps those that conflict.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
   file: whole-raft.ts
   find: "this.#termAt(index) !== term"
   replace: "this.#termAt(index) === undefined"
@@ -2109,7 +2309,7 @@
   name: commits-to-end-of-own-log
   mistake: Limits the leader's commit index by its own last entry, instead of the last new one.
   source: "scylladb/scylladb#9965"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: takes the leader's commit index only as far as a request has compared the logs"
   file: whole-raft.ts
   find: "Math.min(request.commitIndex, lastNew)"
   replace: "Math.min(request.commitIndex, this.#lastIndex)"
@@ -2117,7 +2317,7 @@
   name: commits-beyond-own-log
   mistake: Takes the leader's commit index as it is, although it lacks those entries.
   source: "camunda/camunda#30354"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
   file: whole-raft.ts
   find: "Math.min(request.commitIndex, lastNew)"
   replace: "request.commitIndex"
@@ -2125,7 +2325,7 @@
   name: commit-index-goes-back
   mistake: Lets a late request lower its commit index.
   source: Raft figure 2
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
   file: whole-raft.ts
   find: "this.#commitIndex = Math.max(this.#commitIndex, index)"
   replace: "this.#commitIndex = index"
@@ -2133,7 +2333,7 @@
   name: longer-log-wins
   mistake: Compares only the lengths of two logs before it votes.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
   file: whole-raft.ts
   find: "if (lastLogTerm !== this.#lastTerm) return lastLogTerm > this.#lastTerm"
   replace: "void lastLogTerm"
@@ -2141,7 +2341,7 @@
   name: needs-later-and-longer-log
   mistake: Refuses a candidate with a later term if its log is shorter.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
   file: whole-raft.ts
   find: "return lastLogTerm > this.#lastTerm"
   replace: "return lastLogTerm > this.#lastTerm && lastLogIndex >= this.#lastIndex"
@@ -2150,7 +2350,7 @@
   mistake: Commits an entry of an earlier term because a majority has it.
   source: Jon Gjengset, Students' Guide to Raft
   hint: stage 2
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: does not commit an entry of an earlier term because a majority has it"
   file: whole-raft.ts
   find: "if (this.#termAt(index) === this.#term) this.#commitTo(index)"
   replace: "this.#commitTo(index)"
@@ -2158,7 +2358,7 @@
   name: match-index-from-own-log
   mistake: Takes an answer as a confirmation of all that the leader has by now.
   source: "adjoint-io/raft#86"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
   file: whole-raft.ts
   find: "progress.matchIndex = matchIndex"
   replace: "progress.matchIndex = this.#lastIndex"
@@ -2167,7 +2367,7 @@
   mistake: Computes matchIndex from nextIndex, which has moved since the request.
   source: Jon Gjengset, Students' Guide to Raft
   hint: stage 2
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
   file: whole-raft.ts
   find: "progress.matchIndex = matchIndex"
   replace: "progress.matchIndex = progress.nextIndex - 1"
@@ -2175,7 +2375,7 @@
   name: match-index-begins-at-the-end
   mistake: Assumes at its election that each follower has its whole log.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
   file: whole-raft.ts
   find: "matchIndex: 0,\n        readRound: 0,"
   replace: "matchIndex: this.#lastIndex,\n        readRound: 0,"
@@ -2183,7 +2383,7 @@
   name: believes-old-answers
   mistake: Takes an answer from its earlier term for one about its present log.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: does not commit because of late answers"
   file: whole-raft.ts
   find: "else if (message.term < this.#term) return"
   replace: "else if (message.term < this.#term && message.type !== 'AppendResponse') return"
@@ -2191,7 +2391,7 @@
   name: confirms-own-last-index
   mistake: Confirms its whole log, although its later entries may differ from the leader's.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: takes the leader's commit index only as far as a request has compared the logs"
   file: whole-raft.ts
   find: "this.#accept(request.from, lastNew, request.readRound)"
   replace: "this.#accept(request.from, this.#lastIndex, request.readRound)"
@@ -2199,7 +2399,7 @@
   name: deposed-leader-appends
   mistake: Adds an entry in the new term while it steps down.
   source: "camunda/camunda#5360"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: does not commit an entry of an earlier term because a majority has it"
   file: whole-raft.ts
   find: "this.#setTerm(message.term, null)"
   replace: "this.#setTerm(message.term, null)\n      if (this.#role === 'leader') this.#append([{ term: this.#term, index: this.#lastIndex + 1, data: '' }])"
@@ -2207,7 +2407,7 @@
   name: renumbers-replacing-entries
   mistake: Adds the entries that should replace others to the end of its log, with new indexes.
   source: "andrewjstone/rafter#34"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
   file: whole-raft.ts
   find: "this.#append(entries.slice(firstNew))"
   replace: "this.#append(entries.slice(firstNew).map((entry, place) => ({ ...entry, index: this.#lastIndex + 1 + place })))"
@@ -2215,15 +2415,103 @@
   name: answers-every-answer
   mistake: Sends another request after every answer, so the messages never stop.
   source: "mgodave/barge#74"
-  caughtBy: Stage 2 of 5
+  caughtBy: "Stage 2 of 5, replication and commit: is not set back by late and repeated requests"
   file: whole-raft.ts
   find: "if (progress.nextIndex <= this.#lastIndex) this.#replicate(from, progress)\n    } else if (!accepted && rejectedIndex > progress.matchIndex) {"
   replace: "if (progress.nextIndex <= this.#lastIndex) this.#replicate(from, progress)\n    } else if (accepted && matchIndex > 1) this.#replicate(from, progress)\n    else if (!accepted && rejectedIndex > progress.matchIndex) {"
 - step: "1.15"
+  name: ignores-max-entries
+  mistake: Sends all missing entries in one request.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
+  file: whole-raft.ts
+  find: "first + this.#host.maxEntries"
+  replace: "first + 64"
+- step: "1.15"
+  name: drops-equal-commands
+  mistake: Takes a command that equals the last one for a repetition.
+  source: given/whole-raft/messages.ts
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
+  file: whole-raft.ts
+  find: "propose(command: string): void {"
+  replace: "propose(command: string): void {\n    if (command !== '' && command === this.#log.at(-1)?.data) return"
+- step: "1.15"
+  name: skips-no-ops
+  mistake: Does not hand a no-op to the store.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
+  file: whole-raft.ts
+  find: "this.#host.apply(this.#entryAt(this.#lastApplied)!)"
+  replace: "if (this.#entryAt(this.#lastApplied)!.data !== '') this.#host.apply(this.#entryAt(this.#lastApplied)!)"
+- step: "1.15"
+  name: leader-does-not-save
+  mistake: Does not save the entries that it adds as a leader.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
+  file: whole-raft.ts
+  find: "this.#host.saveEntries(entries)"
+  replace: "if (this.#role !== 'leader') this.#host.saveEntries(entries)"
+- step: "1.15"
+  name: refusal-deletes-entries
+  mistake: Deletes conflicting entries when it refuses a request, which its disk never hears of.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: takes the leader's commit index only as far as a request has compared the logs"
+  file: whole-raft.ts
+  find: "if (!isCovered && this.#termAt(prevLogIndex) !== prevLogTerm) {"
+  replace: "if (!isCovered && this.#termAt(prevLogIndex) !== prevLogTerm) {\n      this.#log = this.#log.filter(({ index }) => index < prevLogIndex)"
+- step: "1.15"
+  name: follower-changes-term-of-entries
+  mistake: Saves a leader's entries with its own term.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
+  file: whole-raft.ts
+  find: "this.#append(entries.slice(firstNew))"
+  replace: "this.#append(entries.slice(firstNew).map((entry) => ({ ...entry, term: this.#term })))"
+- step: "1.15"
+  name: refuses-its-candidate-again
+  mistake: Refuses a second request of the candidate that has its vote.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: votes by the term of the last entry first, and then by the length of the log"
+  file: whole-raft.ts
+  find: "this.#votedFor === null || this.#votedFor === request.from"
+  replace: "this.#votedFor === null"
+- step: "1.15"
+  name: outdated-candidate-restarts-timer
+  mistake: Restarts its election timer for a candidate whose log is behind.
+  source: Jon Gjengset, Students' Guide to Raft
+  caughtBy: "Stage 2 of 5, replication and commit: votes by the term of the last entry first, and then by the length of the log"
+  file: whole-raft.ts
+  find: "if (granted) {"
+  replace: "if (request.term === this.#term && isFree) this.#resetElectionTimer()\n    if (granted) {"
+- step: "1.15"
+  name: sorts-indexes-as-strings
+  mistake: Sorts the indexes without a comparison, so 10 comes before 9.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: commits without a minority, which catches up later"
+  file: whole-raft.ts
+  find: "values.sort((a, b) => b - a)"
+  replace: "values.sort().reverse()"
+- step: "1.15"
+  name: median-from-wrong-end
+  mistake: Takes the highest index that half of the members have.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: all members apply the commands, in order"
+  file: whole-raft.ts
+  find: "values.sort((a, b) => b - a)"
+  replace: "values.sort((a, b) => a - b)"
+- step: "1.15"
+  name: keeps-match-index-of-earlier-term
+  mistake: Keeps what it knew about its followers when it is elected again.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: forgets what it knew about its followers in an earlier term"
+  file: whole-raft.ts
+  find: "matchIndex: 0,\n        readRound: 0,"
+  replace: "matchIndex: Math.min(this.#progress.get(peer)?.matchIndex ?? 0, this.#lastIndex + 2),\n        readRound: 0,"
+- step: "1.15"
   name: election-saves-no-term
   mistake: Does not save its term and its vote when it begins an election.
   source: "wenweihu86/raft-java#57"
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
   file: whole-raft.ts
   find: "this.#setTerm(this.#term + 1, this.#host.id)"
   replace: "this.#term += 1\n    this.#votedFor = this.#host.id"
@@ -2232,7 +2520,7 @@
   mistake: Saves its term, but not the vote that it gives.
   source: "ktoso/akka-raft#62"
   hint: stage 3
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
   file: whole-raft.ts
   find: "this.#setTerm(this.#term, request.from)"
   replace: "this.#votedFor = request.from"
@@ -2240,7 +2528,7 @@
   name: vote-is-not-restored
   mistake: Begins without a vote after a restart.
   source: "ktoso/akka-raft#62"
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: remembers its vote after a restart"
   file: whole-raft.ts
   find: "this.#votedFor = votedFor\n    this.#log = [...entries]"
   replace: "this.#votedFor = null\n    this.#log = [...entries]"
@@ -2248,7 +2536,7 @@
   name: saves-no-vote-for-a-leader
   mistake: Overwrites its saved vote when it hears the leader.
   source: "xnnyygn/xraft#29"
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
   file: whole-raft.ts
   find: "this.#leader = leader"
   replace: "this.#leader = leader\n    this.#host.saveTerm(this.#term, null)"
@@ -2256,7 +2544,7 @@
   name: adopted-term-is-not-saved
   mistake: Does not save a term that it adopts from a message.
   source: Raft figure 2
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: saves each new term and each vote"
   file: whole-raft.ts
   find: "this.#setTerm(message.term, null)"
   replace: "this.#term = message.term\n      this.#votedFor = null"
@@ -2264,16 +2552,56 @@
   name: stored-log-counts-as-committed
   mistake: Takes all entries on its disk for committed after a restart.
   source: Raft figure 2
-  caughtBy: Stage 3 of 5
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
   file: whole-raft.ts
   find: "this.#commitIndex = snapshot.index\n    this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
   replace: "this.#commitIndex = snapshot.index + entries.length\n    this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
+- step: "1.15"
+  name: refusals-are-no-sign-of-life
+  mistake: Steps down while a follower refuses its requests.
+  source: Ongaro's thesis §6.2
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its leader while a follower refuses request after request"
+  file: whole-raft.ts
+  find: "progress.silentTicks = 0"
+  replace: "if (accepted) progress.silentTicks = 0"
+- step: "1.15"
+  name: refusal-does-not-restart-timer
+  mistake: Does not count a leader as heard if its entries do not fit.
+  source: Raft figure 2
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its leader while a follower refuses request after request"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    const isCovered"
+  replace: "const ticks = this.#ticksToElection\n    this.#follow(request.from)\n    if (this.#termAt(prevLogIndex) !== prevLogTerm) this.#ticksToElection = ticks\n    const isCovered"
+- step: "1.15"
+  name: term-is-not-restored
+  mistake: Begins with term 0 after a restart.
+  source: Raft figure 2
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
+  file: whole-raft.ts
+  find: "this.#term = term\n    this.#votedFor = votedFor\n    this.#log = [...entries]"
+  replace: "this.#term = 0\n    this.#votedFor = votedFor\n    this.#log = [...entries]"
+- step: "1.15"
+  name: own-vote-is-not-saved
+  mistake: Saves the term of its election, but not its vote for itself.
+  source: Raft figure 2
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
+  file: whole-raft.ts
+  find: "this.#setTerm(this.#term + 1, this.#host.id)"
+  replace: "this.#setTerm(this.#term + 1, null)\n    this.#votedFor = this.#host.id"
+- step: "1.15"
+  name: stored-log-counts-as-applied
+  mistake: Does not apply its stored entries again after a restart.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its log when all members crash"
+  file: whole-raft.ts
+  find: "this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
+  replace: "this.#lastApplied = snapshot.index + entries.length\n    this.#resetElectionTimer()"
 - step: "1.15"
   name: reads-before-own-commit
   mistake: Confirms a read before it has committed an entry of its term.
   source: "etcd-io/etcd#7331"
   hint: stage 4
-  caughtBy: Stage 4 of 5
+  caughtBy: "Stage 4 of 5, linearizable reads: a new leader waits until it knows what is committed"
   file: whole-raft.ts
   find: "if (this.#termAt(this.#commitIndex) !== this.#term) return"
   replace: ""
@@ -2281,7 +2609,7 @@
   name: no-entry-at-election
   mistake: Adds no no-op when it is elected, so a read waits until a client writes.
   source: "RedisLabs/redisraft#22"
-  caughtBy: Stage 4 of 5
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
   file: whole-raft.ts
   find: "this.propose('')"
   replace: "this.#broadcast()"
@@ -2289,7 +2617,7 @@
   name: reads-without-asking
   mistake: Confirms a read without asking whether it still leads.
   source: "adjoint-io/raft#41"
-  caughtBy: Stage 4 of 5
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
   file: whole-raft.ts
   find: "this.#reads[0].round <= answered"
   replace: "answered >= 0"
@@ -2297,7 +2625,7 @@
   name: old-answers-confirm-a-read
   mistake: Lets the answers to earlier heartbeats confirm a read.
   source: "etcd-io/etcd#20418"
-  caughtBy: Stage 4 of 5
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
   file: whole-raft.ts
   find: "progress.readRound = Math.max(progress.readRound, response.readRound)"
   replace: "progress.readRound = this.#readRound"
@@ -2305,16 +2633,72 @@
   name: loses-waiting-reads
   mistake: Confirms only the newest of several reads that the same answers prove.
   source: "tikv/tikv#4071"
-  caughtBy: Stage 4 of 5
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
   file: whole-raft.ts
   find: "this.#reads.push({ id, round: this.#readRound })"
   replace: "this.#reads = [{ id, round: this.#readRound }]"
+- step: "1.15"
+  name: read-joins-open-round
+  mistake: Lets a read share the round of an earlier one, whose requests were sent before it began.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
+  file: whole-raft.ts
+  find: "this.#readRound += 1"
+  replace: "if (this.#reads.length === 0) this.#readRound += 1"
+- step: "1.15"
+  name: one-answer-confirms-a-read
+  mistake: Confirms a read when any one follower has answered.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
+  file: whole-raft.ts
+  find: "this.#reachedByMajority(this.#readRound, (each) => each.readRound)"
+  replace: "Math.max(...[...this.#progress.values()].map((each) => each.readRound))"
+- step: "1.15"
+  name: stale-refusal-echoes-round
+  mistake: Repeats the readRound of a request from an earlier term, which the present leader takes for one of its own.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: confirms no read with the answers to requests of an earlier term"
+  file: whole-raft.ts
+  find: "isCurrent ? request.readRound : 0"
+  replace: "request.type === 'AppendRequest' ? request.readRound : 0"
+- step: "1.15"
+  name: asks-only-once
+  mistake: Sends the round of a read only once, so a lost message leaves the read waiting.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: confirms a read only with answers to later requests"
+  file: whole-raft.ts
+  prepare:
+    - find: "#readRound = 0"
+      replace: "#readRound = 0\n  #isReading = false"
+    - find: "this.#broadcast()\n    this.#confirmReads()"
+      replace: "this.#isReading = true\n    this.#broadcast()\n    this.#isReading = false\n    this.#confirmReads()"
+  find: "readRound: this.#readRound,"
+  replace: "readRound: this.#isReading ? this.#readRound : 0,"
+- step: "1.15"
+  name: read-index-from-its-start
+  mistake: Confirms a read with the commit index that it had when the read began, before it knew what is committed.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: a new leader waits until it knows what is committed"
+  file: whole-raft.ts
+  prepare:
+    - find: "this.#reads.push({ id, round: this.#readRound })"
+      replace: "this.#reads.push({ id, round: this.#readRound, index: this.#commitIndex })"
+  find: "this.#host.confirmRead(this.#reads.shift()!.id, this.#commitIndex)"
+  replace: "const read = this.#reads.shift()!\n      this.#host.confirmRead(read.id, read.index)"
+- step: "1.15"
+  name: reads-by-lease
+  mistake: Confirms a read at once if a majority has answered lately.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: answers reads, also without any write"
+  file: whole-raft.ts
+  find: "this.#readRound += 1"
+  replace: "if (this.#reachedByMajority(1, (each) => (each.silentTicks < 5 ? 1 : 0)) === 0) this.#readRound += 1"
 - step: "1.15"
   name: installs-an-old-snapshot
   mistake: Installs a late snapshot, although it has applied more.
   source: "eBay/NuRaft#407"
   hint: stage 5
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
   file: whole-raft.ts
   find: "if (snapshot.index > this.#commitIndex) {"
   replace: "if (snapshot.index > this.#snapshot.index) {"
@@ -2322,7 +2706,7 @@
   name: snapshot-keeps-conflicting-entries
   mistake: Keeps its later entries although its log conflicts with the snapshot.
   source: "hashicorp/raft#697"
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: replaces a long log that conflicts with a snapshot"
   file: whole-raft.ts
   find: "if (this.#termAt(snapshot.index) !== snapshot.term) this.#log = []"
   replace: ""
@@ -2330,7 +2714,7 @@
   name: snapshot-drops-confirmed-entries
   mistake: Drops the entries after a snapshot, although it may have confirmed them.
   source: Raft figure 13
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
   file: whole-raft.ts
   find: "if (this.#termAt(snapshot.index) !== snapshot.term) this.#log = []"
   replace: "this.#log = []"
@@ -2338,7 +2722,7 @@
   name: refuses-snapshot-for-long-log
   mistake: Takes no snapshot while its own log is longer, although that log may conflict.
   source: "RedisLabs/raft#49"
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: replaces a long log that conflicts with a snapshot"
   file: whole-raft.ts
   find: "if (snapshot.index > this.#commitIndex) {"
   replace: "if (snapshot.index > this.#lastIndex) {"
@@ -2346,7 +2730,7 @@
   name: covered-entries-are-appended
   mistake: Appends the entries of a late request that its snapshot covers.
   source: "RedisLabs/raft#49"
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
   file: whole-raft.ts
   find: "request.entries.filter(({ index }) => index > this.#snapshot.index)"
   replace: "request.entries"
@@ -2354,7 +2738,7 @@
   name: applies-covered-entries
   mistake: Applies entries from index 1 after a restart, although it starts from a snapshot.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: goes on after a compaction, and after a restart from a snapshot"
   file: whole-raft.ts
   find: "this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
   replace: "this.#lastApplied = 0\n    this.#resetElectionTimer()"
@@ -2362,7 +2746,7 @@
   name: empty-log-has-term-zero
   mistake: Asks for votes with the term 0 when a snapshot has replaced its whole log.
   source: Raft §7
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: sends a snapshot to a member that needs deleted entries"
   file: whole-raft.ts
   find: "return this.#termAt(this.#lastIndex)!"
   replace: "return this.#log.at(-1)?.term ?? 0"
@@ -2370,7 +2754,105 @@
   name: never-sends-a-snapshot
   mistake: Sends its first entry to a follower that needs deleted ones.
   source: "camunda/camunda#4451"
-  caughtBy: Stage 5 of 5
+  caughtBy: "Stage 5 of 5, snapshots: sends a snapshot to a member that needs deleted entries"
   file: whole-raft.ts
   find: "const prevLogIndex = progress.nextIndex - 1"
   replace: "const prevLogIndex = Math.max(progress.nextIndex - 1, this.#snapshot.index)"
+- step: "1.15"
+  name: empty-compact
+  mistake: Does nothing in compact, and so later sends a snapshot that the disk no longer has.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: sends its newest snapshot, wherever that has come from"
+  file: whole-raft.ts
+  prepare:
+    - find: "this.compact(snapshot)"
+      replace: "this.#cut(snapshot)"
+  find: "compact(snapshot: Snapshot): void {"
+  replace: "compact(): void {}\n\n  #cut(snapshot: Snapshot): void {"
+- step: "1.15"
+  name: compacts-to-last-applied
+  mistake: Deletes all applied entries in compact, although the snapshot covers fewer.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: keeps the entries after a snapshot that comes late"
+  file: whole-raft.ts
+  find: "this.#log.slice(snapshot.index - this.#snapshot.index)"
+  replace: "this.#log.filter(({ index }) => index > Math.max(snapshot.index, this.#lastApplied))"
+- step: "1.15"
+  name: forgets-installed-snapshot
+  mistake: Remembers only its own snapshots for sending, and not one that it has installed.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: sends its newest snapshot, wherever that has come from"
+  file: whole-raft.ts
+  prepare:
+    - find: "#readRound = 0"
+      replace: "#readRound = 0\n  #ownSnapshot: Snapshot | undefined"
+    - find: "this.compact(snapshot)"
+      replace: "this.#cut(snapshot)"
+    - find: "compact(snapshot: Snapshot): void {"
+      replace: "compact(snapshot: Snapshot): void {\n    this.#ownSnapshot = snapshot\n    this.#cut(snapshot)\n  }\n\n  #cut(snapshot: Snapshot): void {"
+  find: "const snapshot = this.#snapshot\n"
+  replace: "const snapshot = this.#ownSnapshot ?? this.#host.stored.snapshot\n"
+- step: "1.15"
+  name: commit-index-starts-at-zero
+  mistake: Starts with the commit index 0, although it has a snapshot.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: goes on after a compaction, and after a restart from a snapshot"
+  file: whole-raft.ts
+  find: "this.#commitIndex = snapshot.index\n    this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
+  replace: "this.#commitIndex = 0\n    this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
+- step: "1.15"
+  name: snapshot-does-not-restart-timer
+  mistake: Does not count a snapshot as a message from its leader.
+  source: Raft figure 13
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    if (snapshot.index > this.#commitIndex) {"
+  replace: "this.#stepDown()\n    this.#leader = request.from\n    if (snapshot.index > this.#commitIndex) {"
+- step: "1.15"
+  name: takes-snapshot-of-old-leader
+  mistake: Follows the sender of a snapshot from an older term.
+  source: Raft figure 13
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
+  file: whole-raft.ts
+  find: "const { snapshot } = request\n    if (request.term < this.#term) {"
+  replace: "const { snapshot } = request\n    if (request.term < 0) {"
+- step: "1.15"
+  name: repeated-snapshot-gets-no-answer
+  mistake: Does not answer a snapshot that it has already.
+  source: Raft figure 13
+  caughtBy: "Stage 5 of 5, snapshots: is not set back by a late snapshot, or by late entries"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    if (snapshot.index > this.#commitIndex) {"
+  replace: "this.#follow(request.from)\n    if (snapshot.index <= this.#commitIndex) return\n    if (snapshot.index > this.#commitIndex) {"
+- step: "1.15"
+  name: snapshot-confirms-own-log
+  mistake: Answers a snapshot with the end of its own log.
+  source: Raft figure 13
+  caughtBy: "Stage 5 of 5, snapshots: replaces a long log that conflicts with a snapshot"
+  file: whole-raft.ts
+  find: "this.#accept(request.from, snapshot.index, 0)"
+  replace: "this.#accept(request.from, this.#lastIndex, 0)"
+- step: "1.15"
+  name: sent-snapshot-counts-as-arrived
+  mistake: Takes a snapshot for confirmed as soon as it is sent.
+  source: Raft §7
+  caughtBy: "Stage 5 of 5, snapshots: goes on after a snapshot or its answer is lost"
+  file: whole-raft.ts
+  find: "progress.nextIndex = snapshot.index + 1"
+  replace: "progress.nextIndex = snapshot.index + 1\n    progress.matchIndex = snapshot.index"
+- step: "1.15"
+  name: applies-after-snapshot-from-old-index
+  mistake: Goes on applying from its old index after it has installed a snapshot.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: sends a snapshot to a member that needs deleted entries"
+  file: whole-raft.ts
+  find: "this.#lastApplied = snapshot.index\n      this.#host.installSnapshot(snapshot)"
+  replace: "this.#host.installSnapshot(snapshot)"
+- step: "1.15"
+  name: snapshot-never-reaches-the-store
+  mistake: Takes a snapshot into its log, but does not hand it to the host.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 5 of 5, snapshots: sends a snapshot to a member that needs deleted entries"
+  file: whole-raft.ts
+  find: "this.#host.installSnapshot(snapshot)"
+  replace: ""

@@ -38,8 +38,8 @@ export function spread(left: string, right: string, width: number): string {
   return right === '' ? left : `${padEnd(left, width - visibleWidth(right) - 1)} ${right}`
 }
 
-/** The first column of a timeline: `  12.500 s  `. */
-const TIME_COLUMN = /^ *\d+\.\d+ s {2}/
+/** The first column of a timeline: `  12.500 s  `, or an arrow below such a line. */
+const TIME_COLUMN = /^ *\d+\.\d+ s {2}|^ +→ /
 
 /** It stands for a space at which no line may end. Unlike a no-break space, it is never printed. */
 const GLUE = '\ue000'

@@ -762,6 +762,10 @@ steps:
     files: [whole-raft.ts]
     size: { functions: 1, lines: 319 }
     tests: [tests/step-15-whole-raft.test.ts]
+    changed:
+      2.1.0: >-
+        The tests now check all rules of the guide and of `host.ts`, such as `compact`, `heartbeatTicks` and the leader
+        that `status` names. Inputs are frozen, and a real clock or timer is refused.
     hints:
       stage 1:
         question: >-

@@ -20,6 +20,7 @@ export interface SimulatorOptions extends Pick<RaftOptions, 'features' | 'messag
 
 /** What all members of one run share. */
 export interface World {
+  readonly nowMs: number
   readonly random: { readonly seed: number }
   /** An entry counts as committed once a member has applied it. */
   readonly judge: { readonly committed: readonly unknown[] }

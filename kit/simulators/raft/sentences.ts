@@ -1,5 +1,5 @@
 /** Events of a trace as sentences. */
-import type { Message } from '#etcd/given/raft/messages.ts'
+import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
 import type { RaftTrace, TraceEvent } from '../raft-trace.ts'
 
 /** The messages of a trace, by id. */
@@ -9,7 +9,8 @@ export function messagesOf({ events }: Pick<RaftTrace, 'events'>): Messages {
   return new Map(events.flatMap((event) => (event.kind === 'send' ? [[event.id, event.message] as const] : [])))
 }
 
-export function sentenceOf(event: TraceEvent, messages: Messages): string {
+/** @param members with them, the sentence about a partition names those that are alone */
+export function sentenceOf(event: TraceEvent, messages: Messages, members: readonly MemberId[] = []): string {
   switch (event.kind) {
     case 'start':
       return `${event.member} starts`
@@ -28,7 +29,7 @@ export function sentenceOf(event: TraceEvent, messages: Messages): string {
     case 'lost':
       return `${describeSent(messages.get(event.id))} is lost: ${REASONS[event.why]}`
     case 'partition':
-      return `a network partition separates the members: ${event.groups.map((group) => group.join(', ')).join(' | ')}`
+      return partitionSentence(event.groups, members)
     case 'heal':
       return 'the partition ends'
     case 'ask':
@@ -40,6 +41,13 @@ const REASONS = {
   network: 'the network dropped it',
   partition: 'a partition separates them',
   'receiver is down': 'the receiver is down',
+}
+
+function partitionSentence(groups: readonly (readonly MemberId[])[], members: readonly MemberId[]): string {
+  const alone = members.filter((id) => !groups.flat().includes(id))
+  const names = [...groups.map((group) => group.join(', ')), ...alone]
+  if (names.length === 1) return `a network partition cuts off all members except ${names[0]}`
+  return `a network partition separates the members: ${names.join(' | ')}`
 }
 
 function stateSentence({ member, status }: Extract<TraceEvent, { kind: 'state' }>): string {

@@ -20,6 +20,12 @@ import { InvariantViolation, RULES } from './rules.ts'
 /** The number of last events in an error message. */
 const TOLD_EVENTS = 14
 
+/** A message, with the content of its snapshot if it has one. */
+export interface Packet {
+  readonly message: Message
+  readonly content?: StoredSnapshot | undefined
+}
+
 export class SimulatedWorld {
   /** The random numbers of this run, also for tests. */
   readonly random: Random
@@ -36,6 +42,8 @@ export class SimulatedWorld {
   /** The number of AppendRequests that followers have refused. */
   refusalCount = 0
   nowMs = 0
+  /** Sees each message that is sent. If it returns true, the message does not arrive, unless it is given to `deliver`. */
+  intercept: ((packet: Packet) => boolean) | undefined
   #faults: Faults
   readonly #options: SimulatorOptions
   readonly #queue = new EventQueue()
@@ -152,14 +160,22 @@ export class SimulatedWorld {
     if (message.type === 'AppendRequest') for (const { data } of message.entries) this.bytesSent += data.length
     if (message.type === 'AppendResponse' && !message.accepted) this.refusalCount += 1
     this.recorder.note({ kind: 'send', id, message })
-    for (const fate of drawFates(this.random, this.faults)) {
+    const fates = this.intercept?.({ message, content }) ? (['lost'] as const) : drawFates(this.random, this.faults)
+    for (const fate of fates) {
       if (fate === 'lost') this.recorder.note({ kind: 'lost', id, why: 'network' })
-      else this.plan(fate, () => this.#deliver(id, message, content))
+      else this.plan(fate, () => this.#arrive(id, message, content))
     }
   }
 
+  /** Lets a late message arrive now. Only a partition can stop it. */
+  deliver({ message, content }: Packet): void {
+    const id = this.recorder.nextMessage()
+    this.recorder.note({ kind: 'send', id, message })
+    this.watched(() => this.#arrive(id, message, content))
+  }
+
   /** The content of a snapshot is on the receiver's disk before it gets the message. */
-  #deliver(id: number, message: Message, content: StoredSnapshot | undefined): void {
+  #arrive(id: number, message: Message, content: StoredSnapshot | undefined): void {
     const receiver = this.members.get(message.to)
     if (!receiver?.core) this.recorder.note({ kind: 'lost', id, why: 'receiver is down' })
     else if (!this.network.connects(message.from, message.to))

@@ -36,6 +36,9 @@ export function checkCommit({ id, members }: Settings, log: SavedLog, commits: C
       confirmed.set(received.from, Math.max(received.matchIndex, confirmed.get(received.from) ?? 0))
     }
     const index = after.commitIndex
+    if (turn.input.kind === 'start' && index !== log.snapshot.index) {
+      broken('commitAtStart', `${id} starts with the commit index ${index}. Its snapshot has ${log.snapshot.index}.`)
+    }
     if (!(index >= before.commitIndex)) {
       broken('followerCommit', `The commit index of ${id} goes from ${before.commitIndex} back to ${index}.`)
     }

@@ -1,6 +1,7 @@
-/** Checks a member's votes, its claim to lead, and its election timer. Source: Raft §5.2. */
+/** Checks a member's votes, its role, the leader that it names, and its timers. Source: Raft §5.2. */
 import type { MemberId } from '#etcd/given/whole-raft/messages.ts'
 import type { Settings } from '#etcd/given/whole-raft/recorded-raft.ts'
+import { counted } from '#kit/counted.ts'
 import { broken } from './rules.ts'
 import { type Check, hasBecomeLeader, isFromLeader, isMajority } from './turn.ts'
 
@@ -43,20 +44,65 @@ export function checkVotes({ id, members, stored }: Settings): Check {
   }
 }
 
+export function checkRole({ id }: Settings): Check {
+  return (turn) => {
+    const { before, after } = turn
+    const isSameTerm = after.term === before.term
+    const isNewCandidate = after.role === 'candidate' && before.role !== 'candidate'
+    if ((isNewCandidate && isSameTerm) || (hasBecomeLeader(turn) && before.role !== 'candidate')) {
+      broken('changeOfRole', `${id} was a ${before.role} in term ${before.term}, and is now a ${after.role} in it.`)
+    }
+  }
+}
+
+export function checkKnownLeader({ id }: Settings): Check {
+  let heard: { readonly from: MemberId; readonly term: number } | undefined
+  return ({ input, received, after: { role, term, leader } }) => {
+    if (received && isFromLeader(received) && received.term === term) heard = received
+    const isKnown = leader === null || (heard?.term === term && heard.from === leader)
+    // The next input shows the same status, and has events to tell.
+    if (input.kind === 'start' || (role === 'leader' ? leader === id : isKnown)) return
+    const named = leader === id ? 'itself' : leader
+    broken('knownLeader', `${id} is a ${role} in term ${term}, and its status names ${named} as the leader.`)
+  }
+}
+
+export function checkHeartbeats({ id, members, heartbeatTicks }: Settings): Check {
+  const followers = members.filter((member) => member !== id)
+  const sentAtTick = new Map<MemberId, number>()
+  let ticks = 0
+  return (turn) => {
+    if (turn.after.role !== 'leader') return
+    if (turn.input.kind === 'tick') ticks += 1
+    if (hasBecomeLeader(turn)) for (const follower of followers) sentAtTick.set(follower, ticks)
+    for (const message of turn.sent) if (isFromLeader(message)) sentAtTick.set(message.to, ticks)
+    const neglected = followers.find((follower) => ticks - sentAtTick.get(follower)! >= heartbeatTicks)
+    if (!neglected) return
+    const silence = `has sent ${neglected} nothing in ${counted(heartbeatTicks, 'tick')}`
+    broken(
+      'heartbeats',
+      `${id} leads term ${turn.after.term}, and ${silence}. \`heartbeatTicks\` is ${heartbeatTicks}.`,
+    )
+  }
+}
+
 export function checkTimer({ id, electionTicks }: Settings): Check {
   let ticks = 0
   /** The last event that must restart the timer. */
-  let restarted: { readonly atTick: number; readonly why: string } | undefined
+  let restarted = { atTick: 0, why: 'started' }
   /** A new term or role may restart it, too, as in etcd. */
   let mayRestartAtTick = 0
   let equalTimeouts = { ticks: 0, count: 0 }
   return ({ input, received, before, after, sent }) => {
     if (input.kind === 'tick') ticks += 1
-    const beginsElection = input.kind === 'tick' && after.role === 'candidate' && after.term > before.term
-    if (beginsElection && restarted) {
+    const beginsElection = after.role === 'candidate' && after.term > before.term
+    if (beginsElection) {
       const waited = ticks - restarted.atTick
       if (waited < electionTicks - SLACK_TICKS) {
-        broken('patientTimer', `${id} begins an election only ${waited} ticks after it has ${restarted.why}.`)
+        broken(
+          'patientTimer',
+          `${id} begins an election only ${counted(waited, 'tick')} after it has ${restarted.why}.`,
+        )
       }
       equalTimeouts = { ticks: waited, count: waited === equalTimeouts.ticks ? equalTimeouts.count + 1 : 1 }
       if (equalTimeouts.count >= MAX_EQUAL_TIMEOUTS) {
@@ -70,7 +116,7 @@ export function checkTimer({ id, electionTicks }: Settings): Check {
       restarted = { atTick: ticks, why: 'given its vote' }
     }
     if (after.term !== before.term || after.role !== before.role || after.role === 'leader') mayRestartAtTick = ticks
-    const silence = ticks - Math.max(mayRestartAtTick, restarted?.atTick ?? 0)
+    const silence = ticks - Math.max(mayRestartAtTick, restarted.atTick)
     if (silence > 2 * electionTicks + SLACK_TICKS) {
       broken(
         'timerEnds',

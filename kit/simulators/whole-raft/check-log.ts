@@ -7,7 +7,7 @@ import type { Settings } from '#etcd/given/whole-raft/recorded-raft.ts'
 import type { SavedLog } from '#etcd/given/whole-raft/saved-log.ts'
 import { describeEntry } from '../raft/describe-log.ts'
 import { broken } from './rules.ts'
-import { type Check, hasBecomeLeader, type Turn } from './turn.ts'
+import { type Check, hasBecomeLeader, isFromLeader, type Turn } from './turn.ts'
 
 /** For the leader of each term: the term of each entry in its log, by index. */
 export type LeaderLogs = Map<number, Map<number, number>>
@@ -16,7 +16,8 @@ export type LeaderLogs = Map<number, Map<number, number>>
 export function checkWrites({ id }: Settings, log: SavedLog, leaderLogs: LeaderLogs): Check {
   let appliedIndex = log.snapshot.index
 
-  function save(entries: readonly Entry[], { received, before, after }: Turn): void {
+  function save(entries: readonly Entry[], turn: Turn): void {
+    const { received, before, after } = turn
     const last = entries.at(-1)
     if (!last) return
     const problem = log.problemWith(entries)
@@ -36,6 +37,7 @@ export function checkWrites({ id }: Settings, log: SavedLog, leaderLogs: LeaderL
     if (isLeader && added.some(({ term }) => term !== after.term)) {
       broken('noGaps', `${id} leads term ${after.term}, and adds ${describeEntry(first)}.`)
     }
+    if (!isLeader) checkTaken(added, turn)
     const theirs = received?.type === 'AppendRequest' && leaderLogs.get(received.term)?.get(first.index - 1)
     if (typeof theirs === 'number' && log.termAt(first.index - 1) !== theirs) {
       const ours = `an entry of term ${log.termAt(first.index - 1)}, where its leader has one of term ${theirs}`
@@ -43,6 +45,17 @@ export function checkWrites({ id }: Settings, log: SavedLog, leaderLogs: LeaderL
     }
     log.write(added)
     if (isLeader) for (const { index, term } of added) leaderLogs.get(after.term)?.set(index, term)
+  }
+
+  function checkTaken(added: readonly Entry[], { received, after, sent }: Turn): void {
+    const isRefused = sent.some((message) => message.type === 'AppendResponse' && !message.accepted)
+    const isAccepted = received?.type === 'AppendRequest' && received.term === after.term && !isRefused
+    for (const entry of added) {
+      const theirs = isAccepted ? received.entries[entry.index - received.prevLogIndex - 1] : undefined
+      if (theirs?.term === entry.term && theirs.data === entry.data) continue
+      const why = isAccepted ? `the request has ${describeEntry(theirs)} there` : 'it has accepted no request'
+      broken('changeOnlyIfAccepted', `${id} saves ${describeEntry(entry)} at index ${entry.index}, but ${why}.`)
+    }
   }
 
   function install(snapshot: Snapshot, { received, after }: Turn): void {
@@ -166,14 +179,23 @@ export function checkLogInMessages({ id, maxEntries }: Settings, log: SavedLog, 
   }
 }
 
-/** A member must not refuse the first candidate of a new term, unless its own log is ahead. */
-export function checkRefusedVotes({ id }: Settings, log: SavedLog): Check {
-  return ({ received, before, sent }) => {
-    if (received?.type !== 'VoteRequest' || received.term <= before.term || !isUpToDate(received, log)) return
-    if (!sent.some((message) => message.type === 'VoteResponse' && !message.granted)) return
+/** A member must not refuse a candidate, unless its own log is ahead, it has voted for another, or it has heard a leader. */
+export function checkRefusedVotes({ id, stored }: Settings, log: SavedLog): Check {
+  /** The candidate that has its vote. Once it has heard a leader, it may refuse all, as if it had voted for itself. */
+  let bound = { term: stored.term, to: stored.votedFor }
+  return ({ received, after, sent }) => {
+    if (after.term !== bound.term) bound = { term: after.term, to: null }
+    if (after.role !== 'follower') bound.to = id
+    if (received?.term !== after.term) return
+    if (isFromLeader(received)) bound.to = id
+    if (received.type !== 'VoteRequest') return
     const { from, term, lastLogIndex, lastLogTerm } = received
-    const logs = `${from}'s log ends at index ${lastLogIndex} with term ${lastLogTerm}, and its own at ${log.lastIndex} with term ${log.termAt(log.lastIndex)}`
-    broken('freeVote', `${id} refuses ${from}, the first candidate of term ${term}. But ${logs}.`)
+    const answer = sent.find((message) => message.type === 'VoteResponse')
+    if (answer?.granted) bound.to ??= from
+    if (!answer || answer.granted || (bound.to ?? from) !== from || !isUpToDate(received, log)) return
+    const own = `its own at ${log.lastIndex} with term ${log.termAt(log.lastIndex)}`
+    const logs = `${from}'s log ends at index ${lastLogIndex} with term ${lastLogTerm}, and ${own}`
+    broken('freeVote', `${id} refuses ${from} in term ${term}, although it has voted for nobody else. ${logs}.`)
   }
 }
 

@@ -4,6 +4,19 @@ import type { Settings } from '#etcd/given/whole-raft/recorded-raft.ts'
 import { broken } from './rules.ts'
 import { type Check, isFromLeader } from './turn.ts'
 
+/** All other fields of a message are numbers. */
+const OTHER_TYPES: Readonly<Record<string, string>> = {
+  type: 'string',
+  from: 'string',
+  to: 'string',
+  data: 'string',
+  granted: 'boolean',
+  accepted: 'boolean',
+  entries: 'object',
+  conflict: 'object',
+  snapshot: 'object',
+}
+
 export function checkForm({ id, members }: Settings): Check {
   return ({ sent }) => {
     for (const message of sent) {
@@ -23,8 +36,9 @@ export function checkTerms({ id }: Settings): Check {
       const from = input.kind === 'start' ? 'starts with a saved term of' : 'was in term'
       broken('termGrows', `${id} ${from} ${before.term}, and is now in term ${after.term}.`)
     }
-    const early = sent.find(({ term }) => term > after.term)
-    if (early) broken('termGrows', `${id} is in term ${after.term}, and sends ${early.type} in term ${early.term}.`)
+    // A design may send what is waiting in the same tick in which it begins an election.
+    const other = sent.find(({ term }) => term !== after.term && (received || term !== before.term))
+    if (other) broken('termGrows', `${id} is in term ${after.term}, and sends ${other.type} in term ${other.term}.`)
     if (!received) return
     const { type, from, term } = received
     const answer = sent.find((message) => message.to === from && message.type.endsWith('Response'))
@@ -33,9 +47,12 @@ export function checkTerms({ id }: Settings): Check {
     if (term > before.term && !isIgnored && (after.term < term || after.role !== 'follower')) {
       broken('newerTerm', `${id} has received ${type} of term ${term}, and is a ${after.role} in term ${after.term}.`)
     }
-    if (term < before.term && answer && (isYes(answer) || answer.term < before.term)) {
-      const how = isYes(answer) ? 'agrees to' : `answers with term ${answer.term} to`
-      broken('olderTerm', `${id} is in term ${before.term}, and ${how} ${from}'s ${type} of term ${term}.`)
+    if (term < before.term && answer && isYes(answer)) {
+      broken('olderTerm', `${id} is in term ${before.term}, and agrees to ${from}'s ${type} of term ${term}.`)
+    }
+    if (term < before.term && after.role !== before.role) {
+      const was = `${id} was a ${before.role} in term ${before.term}`
+      broken('olderTerm', `${was}, and ${from}'s ${type} of term ${term} has made it a ${after.role}.`)
     }
     if (isFromLeader(received) && term === after.term && (after.role !== 'follower' || after.leader !== from)) {
       const state = `${after.role} whose status names ${after.leader ?? 'no member'} as the leader`
@@ -84,11 +101,12 @@ function isYes(message: Message): boolean {
 function wrongField(fields: object): string | undefined {
   for (const name in fields) {
     const value = (fields as Record<string, unknown>)[name]
-    if (typeof value === 'string' || typeof value === 'boolean') continue
-    if (typeof value === 'object' && value !== null) {
-      const inner = wrongField(value)
-      if (inner) return inner
-    } else if (!Number.isSafeInteger(value) || (value as number) < 0) return `${name}: ${value}`
+    const type = OTHER_TYPES[name]
+    const isRight = type ? typeof value === type : Number.isSafeInteger(value) && (value as number) >= 0
+    if (!isRight) return `${name}: ${typeof value === 'string' ? JSON.stringify(value) : value}`
+    if (type !== 'object') continue
+    const inner = Array.isArray(value) ? value.map(wrongField).find(Boolean) : wrongField(value as object)
+    if (inner) return inner
   }
   return undefined
 }

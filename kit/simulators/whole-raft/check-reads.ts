@@ -22,8 +22,10 @@ export interface ReadClock {
 
 export function checkReads({ id, members }: Settings, log: SavedLog, clock: ReadClock): Check {
   const reads = new Map<string, { readonly stamp: number; readonly committedIndex: number }>()
-  /** The newest stamp that has come from each member in the present term, on a request or on an answer. */
+  /** The newest stamp that has come from each member in the present term, on an answer. */
   const stamps = new Map<MemberId, number>()
+  /** The same for the requests of the leader. */
+  let leadersStamp = 0
 
   function checkConfirmation(readId: string, index: number): void {
     const read = reads.get(readId)
@@ -43,18 +45,22 @@ export function checkReads({ id, members }: Settings, log: SavedLog, clock: Read
   }
 
   return ({ input, received, before, after, calls, sent }) => {
-    if (after.term !== before.term) stamps.clear()
+    if (after.term !== before.term) {
+      stamps.clear()
+      leadersStamp = 0
+    }
     // The network may repeat a follower's question. The first one is the earliest moment at which the read has begun.
     if (input.kind === 'read' && !reads.has(input.id)) {
       reads.set(input.id, { stamp: ++clock.begunReads, committedIndex: clock.committedIndex() })
     }
     const stamp = (received as Stamped | undefined)?.stamp
     if (received && stamp !== undefined && received.term === after.term) {
-      stamps.set(received.from, Math.max(stamp, stamps.get(received.from) ?? 0))
+      if (isFromLeader(received)) leadersStamp = Math.max(stamp, leadersStamp)
+      else stamps.set(received.from, Math.max(stamp, stamps.get(received.from) ?? 0))
     }
     for (const message of sent as Stamped[]) {
       if (isFromLeader(message)) message.stamp = clock.begunReads
-      else if (message.type === 'AppendResponse') message.stamp = stamps.get(message.to) ?? 0
+      else if (message.type === 'AppendResponse') message.stamp = leadersStamp
     }
     for (const call of calls) if (call.kind === 'confirmRead') checkConfirmation(call.id, call.index)
   }

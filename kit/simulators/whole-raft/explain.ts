@@ -1,45 +1,73 @@
-/** Tells the few events that led to a failure: the last ones of the member at fault, without the steady heartbeats. */
-import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
+/** Tells what led to a failure: the last inputs, each with what the member did, and the faults between them. */
+import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { clusterAt } from '../raft/cluster-at.ts'
-import { describe, messagesOf, sentenceOf } from '../raft/sentences.ts'
-import type { RaftTrace } from '../raft-trace.ts'
+import { sentenceOf } from '../raft/sentences.ts'
+import type { RaftTrace, TraceEvent } from '../raft-trace.ts'
+import { describeAnswer, describeInput, type SeenTurn } from './describe-turn.ts'
 
-const MAX_EVENTS = 8
+/** A report shows 40 lines, and needs the others for its sentence, the members and the hint. */
+const MAX_LINES = 22
+const FAULTS: readonly TraceEvent['kind'][] = ['crash', 'partition', 'heal']
 
-/** @param culprit the member that has broken a rule. Without one, the cluster is stuck, and the lines are about all. */
-export function lastEvents(trace: RaftTrace, culprit: MemberId | undefined): string[] {
-  const messages = messagesOf(trace)
-  const roles = new Map<MemberId, string>()
-  /** By sentence, so that a repeated event is told only once, at its last time. */
-  const told = new Map<string, { readonly atMs: number; readonly times: number }>()
-  for (const event of trace.events) {
-    const message = event.kind === 'arrive' ? messages.get(event.id) : undefined
-    const member = message?.to ?? ('member' in event ? event.member : undefined)
-    if (['send', 'lost', 'persist', 'apply'].includes(event.kind)) continue
-    if (culprit && member && member !== culprit) continue
-    if (event.kind === 'state') {
-      const role = `${event.status.role} ${event.status.term}`
-      if (roles.get(event.member) === role) continue
-      roles.set(event.member, role)
-    }
-    const sentence = message ? arrivalOf(message) : sentenceOf(event, messages)
-    const times = (told.get(sentence)?.times ?? 0) + 1
-    told.delete(sentence)
-    told.set(sentence, { atMs: event.atMs, times })
-  }
-  return [...told].slice(-MAX_EVENTS).map(([sentence, { atMs, times }]) => {
-    const repeated = times > 1 && sentence.includes(' gets from ') ? ` (${times} times so far)` : ''
-    return `${(atMs / 1000).toFixed(3)} s  ${sentence}${repeated}`
-  })
+/** The first line says what has happened, and the others what the member did. */
+interface Paragraph {
+  readonly atMs: number
+  readonly lines: readonly string[]
 }
 
-/** The hosts pass reads and commands on by themselves, with messages that the learner's Raft never sees. */
-function arrivalOf(message: Message): string {
-  const { type, from, to } = message
-  if (type === 'ReadIndexRequest') return `the host of ${from} passes a read on to ${to}`
-  if (type === 'ReadIndexResponse') return `the host of ${from} tells ${to} that its read is confirmed`
-  if (type === 'ProposeRequest') return `the host of ${from} passes ${message.commands.join(', ')} on to ${to}`
-  return `${to} gets from ${from}: ${describe(message)}`
+/**
+ * The last turn is always told. A turn that is repeated, such as a heartbeat, is told only at its last time.
+ *
+ * @param trace without it, the lines tell no faults
+ */
+export function lastEvents(turns: readonly SeenTurn[], trace?: RaftTrace): string[] {
+  const members = new Set(turns.map(({ member }) => member))
+  const faults = (trace?.events ?? [])
+    .filter((event) => FAULTS.includes(event.kind) && (!('member' in event) || members.has(event.member)))
+    .map((event) => ({ atMs: event.atMs, lines: [sentenceOf(event, new Map(), trace?.members)] }))
+  const paragraphs = turns
+    .map((turn) => ({
+      turn,
+      atMs: turn.atMs,
+      lines: [`${turn.member} ${describeInput(turn)}`, ...describeAnswer(turn)],
+    }))
+    .filter(({ turn, lines }) => turn.input.kind !== 'tick' || lines.length > 1 || turn === turns.at(-1))
+  const told = new Map<string, Paragraph>()
+  for (const paragraph of [...faults, ...paragraphs].sort((a, b) => a.atMs - b.atMs)) {
+    const text = paragraph.lines.join().replace(/readRound \d+/g, '')
+    told.delete(text)
+    told.set(text, paragraph)
+  }
+  return lastThatFit([...told.values()].map(linesOf))
+}
+
+function linesOf({ atMs, lines: [first, ...rest] }: Paragraph): string[] {
+  const time = `${(atMs / 1000).toFixed(3)} s  `
+  return [time + first, ...rest.map((line) => `${' '.repeat(time.length)}→ ${line}`)]
+}
+
+function lastThatFit(paragraphs: readonly string[][]): string[] {
+  const lines = paragraphs.at(-1)?.slice(0, MAX_LINES) ?? []
+  for (const paragraph of paragraphs.slice(0, -1).reverse()) {
+    if (lines.length + paragraph.length > MAX_LINES) break
+    lines.unshift(...paragraph)
+  }
+  return lines
+}
+
+/** The simulator records only what a host carries out, which the turn that breaks a rule never reaches. This adds that turn. */
+export function withBreakingTurn(trace: RaftTrace, turn: SeenTurn): RaftTrace {
+  const { member, atMs, output } = turn
+  const known = statusAtEnd(trace, member)
+  const what = [describeInput(turn), ...describeAnswer(turn)].join(' → ')
+  const events: TraceEvent[] = [...trace.events]
+  if (known && output) events.push({ kind: 'state', atMs, member, status: { ...known, ...output.status } })
+  events.push({ kind: 'ask', atMs, member, what })
+  return { ...trace, events, failure: trace.failure && { ...trace.failure, event: events.length - 1 } }
+}
+
+function statusAtEnd(trace: RaftTrace, member: MemberId) {
+  return clusterAt(trace, trace.events.length - 1).find(({ id }) => id === member)?.status
 }
 
 /** @param hasLogs false in the first stage, whose tests do not look at the logs */

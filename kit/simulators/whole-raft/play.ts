@@ -1,48 +1,99 @@
 /** Plays a scenario of step 1.15, and puts a failure into words. */
+import type { Status } from '#etcd/given/whole-raft/host.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { type Instead, REAL_TIME_ERROR, simulateGlobals } from '#kit/simulated-globals.ts'
+import type { World } from '../raft/options.ts'
 import { LAST_FEW } from '../raft/recorder.ts'
 import { InvariantViolation, RULES } from '../raft/rules.ts'
-import { type Played, playScenario } from '../raft/scenario.ts'
-import { describeMembers, lastEvents } from './explain.ts'
+import { type CreateCore, type Played, playScenario } from '../raft/scenario.ts'
+import { createRandom } from '../random.ts'
+import type { SeenTurn } from './describe-turn.ts'
+import { describeMembers, lastEvents, withBreakingTurn } from './explain.ts'
 import { refereedCore, type StartMember } from './referee.ts'
-import { type Rule, ruleOf } from './rules.ts'
-import type { WholeRaftScenario } from './scenarios.ts'
+import { isCheckedInTurn, type Rule, ruleOf, WHOLE_RULES } from './rules.ts'
+import { stageOf, type WholeRaftScenario } from './scenarios.ts'
 
 export interface Verdict extends Played {
   /** The rule that was broken. The error's message then tells what led to it. */
   readonly rule?: Rule
 }
 
+const COUNT_TICKS = 'Count the calls of `tick` instead.'
+const WITH_TICKS: Instead = { ofClock: COUNT_TICKS, ofTimer: COUNT_TICKS }
+const KEPT_TURNS = 500
+const NOTATION = '(5@2 is index 5 with term 2)'
+
+/** The last turns of the present run, or of the last one. */
+let turns: SeenTurn[] = []
+
 /** A run that passes needs no record of all its events. */
 export function passes(scenario: WholeRaftScenario, seed: number, start: StartMember): boolean {
-  return playScenario(scenario, seed, refereedCore(start, scenario.stageNumber), LAST_FEW).error === undefined
+  return play(scenario, seed, start, LAST_FEW).error === undefined
 }
 
 export function playWholeRaft(scenario: WholeRaftScenario, seed: number, start: StartMember): Verdict {
-  let lastMember: string | undefined
-  const watched: StartMember = (settings) => {
-    lastMember = settings.id
-    const member = start(settings)
-    return {
-      handle(input) {
-        lastMember = settings.id
-        return member.handle(input)
-      },
-    }
-  }
-  const { trace, error } = playScenario(scenario, seed, refereedCore(watched, scenario.stageNumber))
-  if (!(error instanceof Error) || isNotImplemented(error) || !trace.failure) return { trace, error }
+  const { trace: played, error } = play(scenario, seed, start)
+  const whole = { ...played, title: `${stageOf(scenario)}: ${played.title}` }
+  if (!(error instanceof Error) || isNotImplemented(error) || !whole.failure) return { trace: whole, error }
 
-  const { rule: text, message } = trace.failure
+  const { rule: text, message } = whole.failure
   const isStuck = text === scenario.rule
   const rule = isStuck ? { text, source: scenario.source, hint: scenario.hint } : ruleOf(text)
-  const events = lastEvents(trace, isStuck ? undefined : lastMember)
-  const heading = isStuck ? 'The last events:' : `The last events of ${lastMember}:`
-  const members = isStuck ? describeMembers(trace, scenario.stageNumber > 1) : []
-  error.message = [message, [heading, ...events, ...members].join('\n'), `Hint: ${rule.hint}`].join('\n\n')
+  const trace = isCheckedInTurn(text) ? withBreakingTurn(whole, turns.at(-1)!) : whole
+  const events = isStuck
+    ? [`The last events ${NOTATION}:`, ...lastEvents(turns, whole), ...describeMembers(whole, scenario.stageNumber > 1)]
+    : lastEventsOfMember(whole)
+  error.message = [`${stageOf(scenario)}: ${message}`, events.join('\n'), `Hint: ${rule.hint}`].join('\n\n')
   // A broken rule is no exception in the learner's code, so a report must not look for its place there.
   if (error instanceof InvariantViolation && text !== RULES.neverThrows) {
     return { trace, rule, error: Object.assign(new Error(error.message), { name: 'AssertionError' }) }
   }
   return { trace, rule, error }
+}
+
+/** The lines are about the member that has got the last input. Code that never returns is still handling that one. */
+export function lastEventsOfMember(trace?: Played['trace']): string[] {
+  const culprit = turns.at(-1)?.member
+  const own = turns.filter(({ member }) => member === culprit)
+  return [`The last events of ${culprit} ${NOTATION}:`, ...lastEvents(own, trace)]
+}
+
+function play(scenario: WholeRaftScenario, seed: number, start: StartMember, keepEvents?: number): Played {
+  const { stageNumber, maxEntries } = scenario
+  const create: CreateCore = (options, world) =>
+    refereedCore(recordingTurns(start, world), stageNumber, maxEntries)(options, world)
+  turns = []
+  const endSimulation = simulateGlobals(createRandom(seed).below(2 ** 31), WITH_TICKS)
+  let played: Played
+  try {
+    played = playScenario(scenario, seed, create, keepEvents)
+  } catch (error) {
+    endSimulation()
+    throw error
+  }
+  try {
+    endSimulation()
+    return played
+  } catch (error) {
+    if ((error as Error).name !== REAL_TIME_ERROR) throw error
+    const { trace } = played
+    const failure = { event: trace.events.length - 1, rule: WHOLE_RULES.simulatedTime.text }
+    return { error, trace: { ...trace, failure: { ...failure, message: (error as Error).message } } }
+  }
+}
+
+function recordingTurns(start: StartMember, world: World): StartMember {
+  return (settings) => {
+    const member = start(settings)
+    let before: Status | undefined
+    return {
+      handle(input) {
+        const turn: SeenTurn = { atMs: world.nowMs, member: settings.id, stored: settings.stored, input, before }
+        if (turns.push(turn) > 2 * KEPT_TURNS) turns = turns.slice(-KEPT_TURNS)
+        turn.output = member.handle(input)
+        before = turn.output.status
+        return turn.output
+      },
+    }
+  }
 }

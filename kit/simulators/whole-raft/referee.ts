@@ -11,7 +11,7 @@ import { SavedLog } from '#etcd/given/whole-raft/saved-log.ts'
 import type { World } from '../raft/options.ts'
 import type { CreateCore } from '../raft/scenario.ts'
 import { type Commits, checkCommit } from './check-commit.ts'
-import { checkTimer, checkVotes } from './check-elections.ts'
+import { checkHeartbeats, checkKnownLeader, checkRole, checkTimer, checkVotes } from './check-elections.ts'
 import { checkLogInMessages, checkRefusedVotes, checkWrites, type LeaderLogs } from './check-log.ts'
 import { checkForm, checkKeptVote, checkSavedVote, checkTerms } from './check-messages.ts'
 import { checkReads, type ReadClock } from './check-reads.ts'
@@ -36,11 +36,14 @@ const MESSAGES = { atStart: 2_000, perTick: 10, perRequest: 100 }
 
 const runs = new WeakMap<World, Run>()
 
-/** @param stage from 1 to 5. The rules of later stages are not checked. */
-export function refereedCore(start: StartMember, stage: number): CreateCore {
+/**
+ * @param stage from 1 to 5. The rules of later stages are not checked.
+ * @param entryLimit the host's `maxEntries`. By default, the seed chooses it
+ */
+export function refereedCore(start: StartMember, stage: number, entryLimit?: number): CreateCore {
   return (options, world) => {
     const run = runs.get(world) ?? beginRun(world)
-    const maxEntries = ENTRY_LIMITS[world.random.seed % ENTRY_LIMITS.length]!
+    const maxEntries = entryLimit ?? ENTRY_LIMITS[world.random.seed % ENTRY_LIMITS.length]!
     return new WholeRaftAdapter({ ...options, maxEntries, start: (settings) => refereed(start, settings, stage, run) })
   }
 }
@@ -54,7 +57,8 @@ function beginRun(world: World): Run {
 
 function checksOf(settings: Settings, stage: number, { leaderLogs, commits, readClock }: Run): Check[] {
   const log = new SavedLog(settings.stored)
-  const checks = [checkForm(settings), checkTerms(settings), checkVotes(settings), checkTimer(settings)]
+  const checks = [checkForm(settings), checkTerms(settings), checkVotes(settings), checkRole(settings)]
+  checks.push(checkKnownLeader(settings), checkTimer(settings), checkHeartbeats(settings))
   if (stage >= 2) {
     checks.push(checkWrites(settings, log, leaderLogs), checkLogInMessages(settings, log, leaderLogs))
     checks.push(checkRefusedVotes(settings, log), checkCommit(settings, log, commits))
@@ -67,7 +71,6 @@ function checksOf(settings: Settings, stage: number, { leaderLogs, commits, read
 function refereed(start: StartMember, settings: Settings, stage: number, run: Run): Member {
   const checks = checksOf(settings, stage, run)
   const member = start(settings)
-  // A design may begin with the commit index 0, although it has a snapshot.
   let before: Status = { role: 'follower', term: settings.stored.term, leader: null, commitIndex: 0 }
   return {
     handle(input) {

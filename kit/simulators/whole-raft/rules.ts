@@ -9,7 +9,7 @@ export interface Rule {
 
 export const WHOLE_RULES = {
   validMessage: {
-    text: 'A message goes from this member to another one, and all its numbers are whole numbers from 0 upward.',
+    text: 'A message goes from this member to another one. Its fields have their types, and its numbers are whole numbers from 0 upward.',
     source: 'given/whole-raft/messages.ts',
     hint: 'Which value is missing here? Look at an empty log, and at the place before the first entry.',
   },
@@ -19,7 +19,7 @@ export const WHOLE_RULES = {
     hint: 'Does an answer that tells the leader nothing new still cause another request?',
   },
   termGrows: {
-    text: 'A term never decreases, also not by a restart, and no message has a later term than its sender.',
+    text: 'A term never decreases, also not by a restart, and each message has the term of its sender.',
     source: 'Raft §5.1',
     hint: 'Where do you assign the term? Can that value be older than the one that the member has, or has saved?',
   },
@@ -29,7 +29,7 @@ export const WHOLE_RULES = {
     hint: 'Do you compare terms for every type of message, and in every role? Answers have a term, too.',
   },
   olderTerm: {
-    text: 'A member refuses a request of an older term, and its answer has its own term.',
+    text: 'A message of an older term changes nothing. A member refuses such a request, and its answer has its own term.',
     source: 'Raft §5.1',
     hint: 'What is the first thing that each receiver in figure 2 checks? And how does the sender learn that it is outdated?',
   },
@@ -39,7 +39,7 @@ export const WHOLE_RULES = {
     hint: 'At which moments do you forget the vote? Only a new term allows that: a change of role or a restart does not.',
   },
   freeVote: {
-    text: 'A member gives its vote to the first candidate of a term whose log is up to date.',
+    text: 'A member gives its vote to the first candidate of a term whose log is up to date, and repeats it if that one asks again.',
     source: 'Raft figure 2, "RequestVote RPC"',
     hint: 'Does the vote of an earlier term still count? And is a log with a later term up to date, even if it is shorter?',
   },
@@ -48,15 +48,30 @@ export const WHOLE_RULES = {
     source: 'Raft §5.2',
     hint: 'What do you count: messages or members? Can a repeated, a refused or an old vote get into that count?',
   },
+  changeOfRole: {
+    text: 'A member starts as a follower, becomes a candidate only in a new term, and becomes leader only as a candidate.',
+    source: 'Raft figure 4',
+    hint: 'In which roles do you count a vote? It can arrive when the election is long over.',
+  },
+  knownLeader: {
+    text: "A leader's status names itself. Any other member names nobody, or the leader that it has heard in its present term.",
+    source: 'given/whole-raft/host.ts',
+    hint: 'When do you forget the leader? Look at a new term, at your own election, and at a leader that steps down.',
+  },
+  heartbeats: {
+    text: 'A leader sends something to each follower at least once in `heartbeatTicks`.',
+    source: 'Raft figure 2, "Leaders"',
+    hint: 'Does a message to one follower restart the timer of all? Does a follower get nothing while you wait for its answer?',
+  },
   followLeader: {
     text: 'A member that hears from the leader of its term follows it. Only that leader sends AppendRequests in the term.',
     source: 'Raft §5.2',
     hint: 'What does a candidate do when another candidate has won its term? And does a former leader stop sending?',
   },
   patientTimer: {
-    text: 'A member waits for at least `electionTicks` after it has heard its leader, given its vote, or begun an election.',
+    text: 'A member waits for at least `electionTicks` after it has started, heard its leader, given its vote, or begun an election.',
     source: 'Raft figure 2, "Followers"',
-    hint: 'Which three events restart the election timer? A leader counts as heard even if its entries do not fit.',
+    hint: 'Does the timer run from the start? Which three events restart it? A leader counts as heard even if its entries do not fit.',
   },
   timerEnds: {
     text: 'A member that hears no leader of its term begins an election within twice `electionTicks`.',
@@ -88,6 +103,11 @@ export const WHOLE_RULES = {
     source: 'Raft §5.3',
     hint: 'Do you check `prevLogIndex` and `prevLogTerm` before you take entries? Which index does a new entry get?',
   },
+  changeOnlyIfAccepted: {
+    text: 'A follower changes its log only when it accepts a request of its leader, and saves the entries as they have come.',
+    source: 'Raft figure 2, "AppendEntries RPC"',
+    hint: 'Do you touch the log before you have compared the term, `prevLogIndex` and `prevLogTerm`?',
+  },
   honestAnswer: {
     text: "A follower confirms only entries that are on its disk, and that equal the leader's.",
     source: 'Raft figure 2, "AppendEntries RPC", rule 2',
@@ -112,6 +132,11 @@ export const WHOLE_RULES = {
     text: 'A commit index never decreases, and a follower commits only entries that a leader has committed.',
     source: 'Raft figure 2, "AppendEntries RPC", rule 5',
     hint: "Up to which index has this request shown that your log equals the leader's? Can a late request lower the result?",
+  },
+  commitAtStart: {
+    text: 'After a start, the commit index is the index of the snapshot.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'What does the disk tell you about which of its entries are committed, and what does it leave open?',
   },
   applyInOrder: {
     text: 'A member applies each committed entry of its saved log once, in order, beginning after its snapshot.',
@@ -143,10 +168,20 @@ export const WHOLE_RULES = {
     source: 'Raft §7',
     hint: 'A snapshot can come from `compact`, from a leader, or from the disk at the start. Do you remember it in all three cases?',
   },
+  simulatedTime: {
+    text: 'A Raft has no clock and no timer. Time reaches it only as ticks.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'Which counter could `tick` change in the place of this call?',
+  },
 } as const satisfies Record<string, Rule>
 
 export function broken(rule: keyof typeof WHOLE_RULES, violation: string): never {
   throw new InvariantViolation(WHOLE_RULES[rule].text, violation)
+}
+
+/** Whether the run has ended with the input that broke this rule. The simulator's own judge may find a fault later. */
+export function isCheckedInTurn(text: string): boolean {
+  return text === RULES.neverThrows || Object.values(WHOLE_RULES).some((rule) => rule.text === text)
 }
 
 /** A rule of the simulator's own judge is seldom broken first, because the rules above are stricter. */

@@ -5,18 +5,17 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { tracePath } from '#pages/raft-trace/play-or-throw.ts'
 import { writeTracePage } from '#pages/raft-trace/trace-page.ts'
 import { seeds } from '#simulators/random.ts'
-import { passes, playWholeRaft } from '#simulators/whole-raft/play.ts'
+import { lastEventsOfMember, passes, playWholeRaft } from '#simulators/whole-raft/play.ts'
 import type { StartMember } from '#simulators/whole-raft/referee.ts'
-import { STAGES, wholeRaftScenarios } from '#simulators/whole-raft/scenarios.ts'
+import { stageOf, wholeRaftScenarios } from '#simulators/whole-raft/scenarios.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
 
-const stageNames = Object.keys(STAGES)
 const start: StartMember = (settings) => new RecordedRaft(settings)
 
 for (const story of wholeRaftScenarios) {
-  const { stageNumber, title, scenario, rule, source } = story
-  const stage = `Stage ${stageNumber} of ${stageNames.length}, ${stageNames[stageNumber - 1]}`
-  labTest(`${stage}: ${title}`, { scenario, rule, source, timeoutMs: 60_000 }, (context) => {
+  const { title, scenario, rule, source } = story
+  labTest(`${stageOf(story)}: ${title}`, { scenario, rule, source, timeoutMs: 60_000 }, (context) => {
+    context.lastEvents(lastEventsOfMember)
     const seed = seeds(story.seeds ?? 1).find((each) => {
       context.seed(each)
       return !passes(story, each, start)
@@ -28,6 +27,6 @@ for (const story of wholeRaftScenarios) {
       writeTracePage(verdict.trace, join(repositoryRoot, tracePath(story, seed)))
       context.trace(tracePath(story, seed))
     }
-    throw verdict.error ?? new Error('This run has failed once and passed once. Use no clock, and only `host.random`.')
+    throw verdict.error ?? new Error('This run has failed once and passed once. Keep no state outside `createRaft`.')
   })
 }

@@ -1,12 +1,16 @@
 /** Stage 1. No client asks for anything, and no member restarts. */
 import { TICK_MS, TIMING } from '../../raft/options.ts'
-import type { RaftStage } from '../../raft/stage.ts'
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { anySize, ELECTION_TIMEOUT_MS, type Story, sendLateVoteRequest, settledLeader } from './story.ts'
+import {
+  anySize,
+  ELECTION_TIMEOUT_MS,
+  STEP_DOWN_TIMEOUTS,
+  type Story,
+  settledLeader,
+  staysLeader,
+  stepsDown,
+} from './story.ts'
 
-const STEP_DOWN_TIMEOUTS = 4
-/** The time counts from the last answer, which may still be on its way at the cut. */
-const LAST_ANSWER_MS = 5 * TICK_MS
 /** An idle cluster may send this many times the messages that its heartbeats and their answers need. */
 const IDLE_FACTOR = 4
 
@@ -110,58 +114,37 @@ export const ELECTIONS: readonly Story[] = [
     },
   },
   {
-    name: 'late-requests',
-    title: 'is not misled by late requests',
-    scenario:
-      'After an election, the requests of a rival arrive. Later, the last member that runs gets only requests of an old term.',
-    rule: 'Late requests get no second vote, and do not keep a member from beginning an election.',
-    source: 'Raft §5.1, §5.2',
-    hint: 'What must a member still remember about an election when it is over?',
-    seeds: 3,
+    name: 'other-timing',
+    title: 'takes its times from the host',
+    scenario: 'The host has other numbers for `heartbeatTicks` and `electionTicks`. The first leader is cut off.',
+    rule: 'The members elect a leader, and replace it.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'Does your code have a number of its own, or assume that a heartbeat takes more than one tick?',
+    seeds: 2,
+    // A real cluster sends a heartbeat with each tick.
+    stage: (seed) => ({ ...anySize(seed), timing: { heartbeatTicks: 1, electionTicks: 25 } }),
     play(stage) {
-      const { cluster } = stage
       const old = settledLeader(stage)
-      const { term } = cluster.status(old)!
-      for (const from of stage.others(old))
-        for (const to of stage.others(from)) sendLateVoteRequest(stage, from, to, term)
-      cluster.run(ELECTION_TIMEOUT_MS)
-      stage.crash(old)
-      stage.crash(settledLeader(stage))
-      const last = stage.present[0]!
-      const heartbeat = { prevLogIndex: 0, prevLogTerm: 0, entries: [], commitIndex: 0, readRound: 0 }
-      for (let times = 0; times < 20; times++) {
-        cluster.send({ type: 'AppendRequest', from: old, to: last, term, ...heartbeat }, undefined)
-        sendLateVoteRequest(stage, old, last, term)
-        cluster.run(3 * TICK_MS)
-      }
-    },
-  },
-  {
-    name: 'elections-under-faults',
-    title: 'has at most one leader in a term, whatever the network does',
-    scenario:
-      'Messages are lost, late, repeated and reordered. Partitions come and go, also in one direction. Then the faults end.',
-    rule: 'When the faults have ended, all members follow one leader.',
-    source: 'Raft §5.2',
-    hint: 'Which member is stuck, and in which role? What would have to happen to get it out of there?',
-    seeds: 24,
-    stage: (seed) => faultyCluster(seed, 1),
-    play(stage) {
-      playUnderFaults(stage, 1)
+      staysLeader(stage, old, 1_000)
+      stage.disconnect(old)
       settledLeader(stage)
+      stage.cluster.run(10_000)
     },
   },
 ]
 
-function staysLeader(stage: RaftStage, leader: string, ms: number): void {
-  const { cluster } = stage
-  const { term } = cluster.status(leader)!
-  const isOver = () => cluster.status(leader)!.role !== 'leader' || cluster.status(leader)!.term !== term
-  stage.check(!stage.waitFor(isOver, ms), `${leader} no longer leads term ${term}, although a majority can answer it.`)
-}
-
-function stepsDown(stage: RaftStage, leader: string): void {
-  const limitMs = STEP_DOWN_TIMEOUTS * ELECTION_TIMEOUT_MS
-  const hasEnded = stage.waitFor(() => stage.cluster.status(leader)!.role !== 'leader', limitMs + LAST_ANSWER_MS)
-  stage.check(hasEnded, `${leader} has not heard a majority for ${limitMs / TICK_MS} ticks, and is still a leader.`)
+export const ELECTIONS_UNDER_FAULTS: Story = {
+  name: 'elections-under-faults',
+  title: 'has at most one leader in a term, whatever the network does',
+  scenario:
+    'Messages are lost, late, repeated and reordered. Partitions come and go, also in one direction. Then the faults end.',
+  rule: 'When the faults have ended, all members follow one leader.',
+  source: 'Raft §5.2',
+  hint: 'Which member is stuck, and in which role? What would have to happen to get it out of there?',
+  seeds: 24,
+  stage: (seed) => faultyCluster(seed, 1),
+  play(stage) {
+    playUnderFaults(stage, 1)
+    settledLeader(stage)
+  },
 }

@@ -1,6 +1,10 @@
 /** Stage 4. Clients read, and clocks may run slowly. */
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { anySize, commit, proposeMany, readFrom, type Story, settledLeader } from './story.ts'
+import { deliver, elect, holdAll, holdBack, holdNothing, keepOnly, overhear } from './steer.ts'
+import { answers, anySize, commit, ELECTION_TIMEOUT_MS, readFrom, type Story, settledLeader } from './story.ts'
+
+/** A design may wait for its next heartbeat before it asks. */
+const ROUND_TRIP_MS = 0.35 * ELECTION_TIMEOUT_MS
 
 export const READS: readonly Story[] = [
   {
@@ -50,28 +54,87 @@ export const READS: readonly Story[] = [
     name: 'read-from-new-leader',
     title: 'a new leader waits until it knows what is committed',
     scenario:
-      'The leader commits several entries, and crashes before it has told the others so. A client reads from its successor at once.',
+      'The leader commits an entry, and crashes before it has told the others so. A client reads from its successor at once.',
     rule: 'A read sees every write that was committed before the read began.',
     source: "Raft §8; Ongaro's thesis §6.4",
     hint: 'What does a new leader do with a read that arrives before its first entry is committed?',
-    seeds: 12,
+    seeds: 3,
     play(stage) {
       const { cluster } = stage
       commit(stage, 'first')
       const old = settledLeader(stage)
-      // This follower refuses the successor's first request. That proves who leads, but commits nothing.
       const [behind, successor] = stage.others(old)
-      cluster.cut(old, behind!)
-      const last = proposeMany(stage, old, 'x', 4).at(-1)!
-      cluster.runUntil(() => cluster.status(old)!.commitIndex === cluster.status(old)!.lastIndex, 1_000)
-      cluster.cut(old, successor!)
-      stage.waitFor(() => cluster.applied(old).includes(last), 100)
+      const { commitIndex } = cluster.status(old)!
+      holdBack(stage, (message) => {
+        const tellsCommit = message.type === 'AppendRequest' && message.commitIndex > commitIndex
+        return tellsCommit || [message.from, message.to].includes(behind!)
+      })
+      stage.propose(old, 'x')
+      stage.waitFor(() => cluster.applied(old).includes('x'), ELECTION_TIMEOUT_MS)
       stage.crash(old)
-      cluster.runUntil(() => cluster.leader() !== undefined, 5_000)
-      const leader = cluster.leader()
-      if (leader) cluster.read(leader, 'at once')
-      stage.calm()
-      commit(stage, 'last')
+      elect(stage, successor!)
+      // The follower that is behind refuses the first requests. That proves who leads, but commits nothing.
+      holdBack(stage, (message) => message.type === 'AppendResponse' && message.accepted)
+      cluster.read(successor!, 'at once')
+      cluster.run(ROUND_TRIP_MS)
+      holdNothing(stage)
+      answers(stage, successor!, 'at once')
+    },
+  },
+  {
+    name: 'late-proof',
+    title: 'confirms a read only with answers to later requests',
+    scenario:
+      'The answers for one read are delayed until a second read has begun. Then only one of four followers answers, and the network repeats its messages.',
+    rule: 'A leader that keeps its majority confirms each read in the end, even if its first messages are lost.',
+    source: "Raft §8; Ongaro's thesis §6.4",
+    hint: 'If the requests for a read are lost, which later message asks again?',
+    stage: { members: 5 },
+    play(stage) {
+      const { cluster } = stage
+      commit(stage, 'first')
+      const leader = settledLeader(stage)
+      readFrom(stage, leader, 'undisturbed')
+      const late = holdBack(stage, ({ to }) => to === leader)
+      cluster.read(leader, 'earlier')
+      cluster.run(ROUND_TRIP_MS)
+      keepOnly(stage, leader, stage.others(leader)[0]!)
+      const heard = overhear(stage)
+      cluster.read(leader, 'later')
+      deliver(stage, late)
+      cluster.run(ROUND_TRIP_MS)
+      deliver(stage, heard)
+      holdNothing(stage)
+      answers(stage, leader, 'earlier', 'later')
+    },
+  },
+  {
+    name: 'proof-from-earlier-term',
+    title: 'confirms no read with the answers to requests of an earlier term',
+    scenario:
+      'The requests for several reads are delayed. The leader restarts, is elected again, and gets a read. Only now do the old requests arrive.',
+    rule: 'A leader that keeps its majority confirms each read in the end.',
+    source: "Raft §8; Ongaro's thesis §6.4",
+    hint: 'If the requests for a read are lost, which later message asks again?',
+    play(stage) {
+      const { cluster } = stage
+      commit(stage, 'first')
+      const leader = settledLeader(stage)
+      for (let count = 1; count <= 30; count++) readFrom(stage, leader, `r${count}`)
+      const requests = holdAll(stage)
+      cluster.read(leader, 'forgotten')
+      cluster.run(ROUND_TRIP_MS)
+      stage.crash(leader)
+      stage.restart(leader)
+      elect(stage, leader)
+      holdNothing(stage)
+      commit(stage, 'second')
+      holdBack(stage, ({ from }) => from === leader)
+      cluster.read(leader, 'in the new term')
+      deliver(stage, requests)
+      cluster.run(ROUND_TRIP_MS)
+      holdNothing(stage)
+      answers(stage, leader, 'in the new term')
     },
   },
   {

@@ -1,12 +1,16 @@
 /** Stage 2. Clients propose commands, and no member restarts. */
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { anySize, commit, proposeMany, type Story, settledLeader } from './story.ts'
+import { deliver, elect, holdAll, holdNothing, nextElection, overhear, repeat, voteRequest } from './steer.ts'
+import { anySize, commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader } from './story.ts'
+
+/** Raft never reads a command. Those of a real cluster are bytes. */
+const ODD_COMMANDS = ['again', 'again', ' ', '0', '\u0000\u00ff']
 
 export const REPLICATION: readonly Story[] = [
   {
     name: 'commands-in-order',
     title: 'all members apply the commands, in order',
-    scenario: 'The leader gets one command, and then twenty at once. No message is lost.',
+    scenario: 'The leader gets one command, and then many at once, of which some are equal. No message is lost.',
     rule: 'Every member applies each command once, in the order in which the leader got them.',
     source: 'Raft §5.3',
     hint: 'Follow one command: who saves it, who sends it, who counts the answers, and how does a follower learn that it is committed?',
@@ -14,7 +18,9 @@ export const REPLICATION: readonly Story[] = [
     stage: anySize,
     play(stage) {
       commit(stage, 'first')
-      const commands = proposeMany(stage, settledLeader(stage), 'x', 20)
+      const leader = settledLeader(stage)
+      const commands = [...proposeMany(stage, leader, 'x', 20), ...ODD_COMMANDS]
+      stage.propose(leader, ...ODD_COMMANDS)
       commit(stage, 'last')
       for (const id of stage.ids) {
         stage.same(stage.cluster.applied(id), ['first', ...commands, 'last'], `The commands that ${id} has applied`)
@@ -28,6 +34,7 @@ export const REPLICATION: readonly Story[] = [
     rule: 'A majority is enough to commit. A leader sends a follower all that it lacks.',
     source: 'Raft §5.3',
     hint: 'A new leader assumes that each follower has its whole log. What corrects that assumption?',
+    maxEntries: 2,
     seeds: 4,
     stage: anySize,
     play(stage) {
@@ -72,51 +79,63 @@ export const REPLICATION: readonly Story[] = [
     },
   },
   {
-    name: 'late-answers',
-    title: 'does not commit because of answers from an earlier term',
+    name: 'late-entries',
+    title: 'is not set back by late and repeated requests',
     scenario:
-      'A leader is cut off, and takes a command. Then answers from the term before arrive, which confirm that index.',
-    rule: "An answer from an earlier term says nothing about the leader's present log.",
-    source: 'Raft §5.1',
-    hint: 'What do you do with an answer whose term is not yours?',
-    seeds: 3,
-    stage: anySize,
+      'The leader commits six commands, one after the other. Then all messages of that time arrive again, newest first.',
+    rule: 'A late request deletes nothing, and a late answer does not stop the replication.',
+    source: 'Raft figure 2, "AppendEntries RPC", rules 3 and 5',
+    hint: 'What does a follower do with entries that it has already? And a leader with an answer that tells it nothing new?',
     play(stage) {
-      const { cluster } = stage
-      stage.disconnect(settledLeader(stage))
-      settledLeader(stage)
-      stage.calm()
-      commit(stage, 'first')
-      const leader = settledLeader(stage)
-      for (const id of stage.others(leader)) cluster.cut(leader, id)
-      stage.propose(leader, 'alone')
-      const { term, lastIndex } = cluster.status(leader)!
-      const answer = {
-        accepted: true,
-        matchIndex: lastIndex,
-        rejectedIndex: 0,
-        conflict: { index: 0, term: 0 },
-        readRound: 0,
-      }
-      for (const from of stage.others(leader)) {
-        cluster.send({ type: 'AppendResponse', from, to: leader, term: term - 1, ...answer }, undefined)
-      }
-      stage.noAgreement('alone', 50)
-    },
-  },
-  {
-    name: 'replication-under-faults',
-    title: 'loses no committed entry, whatever the network does',
-    scenario:
-      'Clients propose commands while messages are lost, late, repeated and reordered, and leaders are cut off. Then the faults end.',
-    rule: 'When the faults have ended, all members apply a new command.',
-    source: 'Raft §5.3, §5.4',
-    hint: 'Which follower is stuck? Can a lost or late answer leave its `nextIndex` at a place from which it never moves?',
-    seeds: 36,
-    stage: (seed) => faultyCluster(seed, 2),
-    play(stage) {
-      playUnderFaults(stage, 2)
+      const seen = overhear(stage)
+      for (let count = 1; count <= 6; count++) commit(stage, `x${count}`)
+      holdNothing(stage)
+      deliver(stage, seen.reverse())
+      stage.cluster.run(5 * ELECTION_TIMEOUT_MS)
       commit(stage, 'last')
     },
   },
+  {
+    name: 'votes-by-log',
+    title: 'votes by the term of the last entry first, and then by the length of the log',
+    scenario:
+      'A follower has entries of two terms. It is asked by candidates whose logs are longer, shorter, older and newer, and each asks twice.',
+    rule: 'A member that hears no leader begins an election, however many candidates it refuses.',
+    source: 'Raft §5.4.1',
+    hint: 'Which counts first, the term of the last entry or the length of the log?',
+    play(stage) {
+      const { cluster } = stage
+      commit(stage, 'first')
+      elect(stage, 'a')
+      holdNothing(stage)
+      commit(stage, 'second')
+      holdAll(stage)
+      const { index, term } = cluster.judge.committed.at(-1)!
+      const request = (lastLogIndex: number, lastLogTerm: number) =>
+        voteRequest({ from: 'c', to: 'b', term: nextElection(stage, 'b') + 1 }, { lastLogIndex, lastLogTerm })
+      for (const termStep of [-1, 0, 1]) {
+        for (const indexStep of [-1, 0, 1]) {
+          const packet = request(index + indexStep, term + termStep)
+          deliver(stage, [packet, packet])
+        }
+      }
+      repeat(stage, [request(index - 1, term)])
+    },
+  },
 ]
+
+export const REPLICATION_UNDER_FAULTS: Story = {
+  name: 'replication-under-faults',
+  title: 'loses no committed entry, whatever the network does',
+  scenario:
+    'Clients propose commands while messages are lost, late, repeated and reordered, and leaders are cut off. Then the faults end.',
+  rule: 'When the faults have ended, all members apply a new command.',
+  source: 'Raft §5.3, §5.4',
+  hint: 'Which follower is stuck? Can a lost or late answer leave its `nextIndex` at a place from which it never moves?',
+  seeds: 36,
+  stage: (seed) => faultyCluster(seed, 2),
+  play(stage) {
+    playUnderFaults(stage, 2)
+    commit(stage, 'last')
+  },
+}

@@ -1,14 +1,20 @@
 /** Stage 3. Members crash, and start again with only their disks. */
 import { faultyCluster, playUnderFaults } from '../faults.ts'
 import {
-  anySize,
-  commit,
-  ELECTION_TIMEOUT_MS,
-  proposeMany,
-  type Story,
-  sendLateVoteRequest,
-  settledLeader,
-} from './story.ts'
+  appendResponse,
+  deliver,
+  elect,
+  heartbeat,
+  holdAll,
+  holdNothing,
+  nextElection,
+  rivalRequests,
+  voteRequest,
+} from './steer.ts'
+import { anySize, commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader, staysLeader } from './story.ts'
+
+/** A search that skips a term at a time needs this many refusals, which take several election timeouts. */
+const CONFLICTING_TERMS = 40
 
 export const RESTARTS: readonly Story[] = [
   {
@@ -45,10 +51,67 @@ export const RESTARTS: readonly Story[] = [
       const { term } = stage.cluster.status(leader)!
       stage.crash(...stage.ids)
       stage.restart(...stage.ids)
-      for (const from of stage.others(leader))
-        for (const to of stage.others(from)) sendLateVoteRequest(stage, from, to, term)
+      deliver(stage, rivalRequests(stage, leader, term))
       stage.cluster.run(ELECTION_TIMEOUT_MS)
       commit(stage, 'after')
+    },
+  },
+  {
+    name: 'each-change-is-saved',
+    title: 'saves each new term and each vote',
+    scenario:
+      'A member learns of new terms in different ways, and votes in a term that it knows already. It restarts after each step, and has an entry that is not committed.',
+    rule: 'After its restarts, the member applies a new command.',
+    source: 'Raft figure 2, "Persistent state"',
+    hint: 'Which values come from `host.stored`, and which begin anew?',
+    play(stage) {
+      commit(stage, 'first')
+      const id = settledLeader(stage)
+      const [other, rival] = stage.others(id) as [string, string]
+      const restart = () => {
+        stage.crash(id)
+        stage.restart(id)
+      }
+      holdAll(stage)
+      stage.propose(id, 'alone')
+      const term = nextElection(stage, id)
+      restart()
+      deliver(stage, [voteRequest({ from: rival, to: id, term }), heartbeat({ from: other, to: id, term: term + 1 })])
+      restart()
+      const next = { to: id, term: term + 2 }
+      deliver(stage, [appendResponse({ from: other, ...next }), voteRequest({ from: other, ...next })])
+      restart()
+      deliver(stage, [voteRequest({ from: rival, ...next }), voteRequest({ from: other, ...next })])
+      holdNothing(stage)
+      commit(stage, 'last')
+    },
+  },
+  {
+    name: 'long-search',
+    title: 'keeps its leader while a follower refuses request after request',
+    scenario: `Two of three members start with logs that differ in ${CONFLICTING_TERMS} terms. The third is down, and the network is slow.`,
+    rule: 'A refusal is an answer, too. The leader stays in office until it has found where the logs agree.',
+    source: "Raft §5.3; Ongaro's thesis §6.2",
+    hint: 'Which answers tell your leader that a follower still hears it?',
+    stage: { members: 3, faults: { maxDelayMs: 15 } },
+    play(stage) {
+      const { cluster } = stage
+      holdAll(stage)
+      // Idle time adds to the number of messages that the referee allows.
+      cluster.run(20 * ELECTION_TIMEOUT_MS)
+      stage.crash(...stage.ids)
+      // a and b have led in turns, with c's vote, and each has saved one entry in each of its terms.
+      const firstTerm = 100
+      const hardState = { term: firstTerm + 2 * CONFLICTING_TERMS, votedFor: null, commitIndex: 0 }
+      for (const [turn, id] of ['b', 'a'].entries()) {
+        const entry = (place: number) => ({ index: place + 1, term: firstTerm + 2 * place + turn, data: '' })
+        cluster.setDisk(id, hardState, [...Array(CONFLICTING_TERMS).keys()].map(entry))
+      }
+      stage.restart('a', 'b')
+      elect(stage, 'a')
+      holdNothing(stage)
+      staysLeader(stage, 'a', 6 * ELECTION_TIMEOUT_MS)
+      commit(stage, 'last')
     },
   },
   {

@@ -1,5 +1,7 @@
 /** Stage 5. The host takes snapshots, and deletes the entries that they cover. */
+import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { faultyCluster, playUnderFaults } from '../faults.ts'
+import { deliver, elect, holdAll, holdBack, holdNothing, installSnapshot, nextElection, repeat } from './steer.ts'
 import { anySize, commit, ELECTION_TIMEOUT_MS, proposeMany, readFrom, type Story, settledLeader } from './story.ts'
 
 /** With a snapshot after each entry, the log is often empty. */
@@ -62,25 +64,172 @@ export const SNAPSHOTS: readonly Story[] = [
     },
   },
   {
+    name: 'newest-snapshot',
+    title: 'sends its newest snapshot, wherever that has come from',
+    scenario:
+      'A member gets a snapshot from its leader, later starts from one, and later makes one itself. Each time, it then leads a follower that is far behind.',
+    rule: 'A leader sends its newest snapshot to a follower that needs deleted entries.',
+    source: 'Raft §7',
+    hint: 'A snapshot can come from `compact`, from a leader, or from the disk at the start. Do you remember it in all three cases?',
+    stage: { members: 5, compaction: { everyEntries: 10, keepEntries: 0 } },
+    play(stage) {
+      commit(stage, 'first')
+      const [id, behind] = stage.others(settledLeader(stage)) as [MemberId, MemberId]
+      const goOnWithout = (round: string, ...away: MemberId[]) => {
+        stage.crash(...away)
+        proposeMany(stage, settledLeader(stage), round, 11)
+        commit(stage, round)
+      }
+      const leadsFollower = (round: string) => {
+        stage.restart(behind)
+        elect(stage, id)
+        holdNothing(stage)
+        commit(stage, `after ${round}`)
+      }
+      goOnWithout('installed', id, behind)
+      stage.restart(id)
+      commit(stage, 'with the snapshot')
+      leadsFollower('installed')
+      goOnWithout('stored', behind)
+      stage.crash(id)
+      stage.restart(id)
+      leadsFollower('stored')
+      goOnWithout('compacted', behind)
+      // With this restart, the entries that the follower needs are no longer in memory.
+      stage.crash(id)
+      stage.restart(id)
+      goOnWithout('compacted again')
+      leadsFollower('compacted')
+    },
+  },
+  {
+    name: 'lost-snapshot',
+    title: 'goes on after a snapshot or its answer is lost',
+    scenario:
+      "A follower needs a snapshot. For a while, all snapshots are lost, and then the follower's confirmations.",
+    rule: 'A leader tries again until its follower has the snapshot, and has said so.',
+    source: 'Raft §7, figure 13',
+    hint: 'When does the leader send a snapshot again? What does a follower answer to a snapshot that it has already?',
+    stage: { members: 3, compaction: { everyEntries: 5, keepEntries: 0 } },
+    play(stage) {
+      commit(stage, 'first')
+      const [follower] = stage.others(settledLeader(stage))
+      stage.crash(follower!)
+      proposeMany(stage, settledLeader(stage), 'x', 12)
+      commit(stage, 'without the follower')
+      // Without a restart, a Raft could still send the deleted entries from its memory.
+      stage.crash(...stage.present)
+      stage.restart(...stage.others(follower!))
+      settledLeader(stage)
+      stage.restart(follower!)
+      holdBack(stage, ({ type }) => type === 'InstallSnapshot')
+      stage.cluster.run(10 * ELECTION_TIMEOUT_MS)
+      holdBack(stage, (message) => message.from === follower && message.type === 'AppendResponse' && message.accepted)
+      stage.cluster.run(10 * ELECTION_TIMEOUT_MS)
+      holdNothing(stage)
+      commit(stage, 'last')
+    },
+  },
+  {
     name: 'late-snapshot',
-    title: 'is not set back by a late snapshot',
-    scenario: 'A follower has applied six commands. Then a snapshot arrives late that covers only some of them.',
-    rule: 'A member never undoes what it has applied, and keeps the entries that it has confirmed.',
+    title: 'is not set back by a late snapshot, or by late entries',
+    scenario:
+      'A follower has confirmed entries, and does not know that they are committed. It gets a snapshot of some of them, again and again, and then older messages. Later, it gets snapshots of an earlier term, and one that it does not need.',
+    rule: 'A follower answers the snapshots of its leader, never undoes what it has applied, and keeps what it has confirmed.',
     source: 'Raft §7, figure 13',
     hint: 'What does a follower do with a snapshot that it does not need?',
-    seeds: 2,
+    maxEntries: 64,
     play(stage) {
       const { cluster } = stage
-      proposeMany(stage, settledLeader(stage), 'x', 5)
-      commit(stage, 'before')
+      commit(stage, 'first')
       const from = settledLeader(stage)
-      const covered = cluster.judge.committed.slice(0, -3)
-      const { index, term } = covered.at(-1)!
-      const metadata = { index, term, voters: stage.ids, learners: [] }
-      const envelope = { from, to: stage.others(from)[0]!, term: cluster.status(from)!.term }
-      const content = covered.map(({ data }) => data).filter((data) => data !== '')
-      cluster.send({ type: 'InstallSnapshot', ...envelope, snapshot: metadata }, { metadata, content })
+      const [to] = stage.others(from) as [MemberId]
+      const known = cluster.judge.committed.length
+      const requests = holdBack(stage, (message) => message.to === to)
+      stage.crash(to)
+      proposeMany(stage, from, 'x', 5)
+      commit(stage, 'without the follower')
+      const { term, commitIndex } = cluster.status(from)!
+      const sent = holdAll(stage)
+      const { committed } = cluster.judge
+      stage.restart(to)
+      const previous = { prevLogIndex: known, prevLogTerm: committed[known - 1]!.term }
+      const entries = committed.slice(known)
+      const request = {
+        type: 'AppendRequest',
+        from,
+        to,
+        term,
+        ...previous,
+        entries,
+        commitIndex: known,
+        readRound: 0,
+      } as const
+      deliver(stage, [{ message: request }])
+      const snapshot = (inTerm: number, index: number) => installSnapshot(stage, { from, to, term: inTerm }, index)
+      for (const which of ['a new snapshot', 'a snapshot that it has already']) {
+        sent.length = 0
+        repeat(stage, [snapshot(term, commitIndex - 2)])
+        const hasAnswered = sent.some(({ message }) => message.from === to && message.type === 'AppendResponse')
+        stage.check(hasAnswered, `${to} does not answer ${which}.`)
+      }
+      // Its requests for votes show which entries it has kept.
+      deliver(stage, [...requests.slice(0, 3), snapshot(term, commitIndex - 3)])
+      nextElection(stage, to)
+      repeat(stage, [snapshot(term, commitIndex)])
+      holdNothing(stage)
       commit(stage, 'after')
+      const leader = settledLeader(stage)
+      const envelope = { from: leader, to: stage.others(leader)[0]!, term: cluster.status(leader)!.term }
+      deliver(stage, [installSnapshot(stage, envelope, commitIndex)])
+      commit(stage, 'last')
+    },
+  },
+  {
+    name: 'snapshot-over-conflict',
+    title: 'replaces a long log that conflicts with a snapshot',
+    scenario:
+      'A former leader has many entries that were never committed. It gets a snapshot that ends before them, and one that ends among them.',
+    rule: 'A follower installs a snapshot that conflicts with its log, and deletes all its entries.',
+    source: 'Raft §7, figure 13',
+    hint: 'Does a long log prove that a follower has what the snapshot covers?',
+    play(stage) {
+      const { cluster } = stage
+      commit(stage, 'first')
+      const sharedIndex = cluster.judge.committed.length
+      const old = settledLeader(stage)
+      stage.disconnect(old)
+      proposeMany(stage, old, 'lost', 10)
+      commit(stage, 'kept')
+      const [from] = stage.others(old) as [MemberId]
+      stage.reconnect(old)
+      elect(stage, from)
+      const { term, commitIndex } = cluster.status(from)!
+      for (const index of [sharedIndex, commitIndex])
+        deliver(stage, [installSnapshot(stage, { from, to: old, term }, index)])
+      // Its requests for votes show which entries it has kept.
+      nextElection(stage, old)
+      stage.check(cluster.applied(old).includes('kept'), `${old} has not installed the snapshot.`)
+      holdNothing(stage)
+      commit(stage, 'last')
+    },
+  },
+  {
+    name: 'late-compaction',
+    title: 'keeps the entries after a snapshot that comes late',
+    scenario:
+      'The disks are slow, and commands keep coming. So each snapshot covers less than the member has applied by then.',
+    rule: 'A member deletes only the entries up to the index of the snapshot.',
+    source: 'Raft §7',
+    hint: 'Which index does `compact` use: that of the snapshot, or one of your own?',
+    stage: { members: 3, faults: { maxSyncMs: 20 }, compaction: { everyEntries: 3, keepEntries: 0 } },
+    play(stage) {
+      commit(stage, 'first')
+      for (let count = 1; count <= 60; count++) {
+        stage.propose(settledLeader(stage), `x${count}`)
+        stage.cluster.run(4)
+      }
+      commit(stage, 'last')
     },
   },
   {

@@ -8,9 +8,14 @@ import { CATCH_UP_MS, sizeFor } from '../faults.ts'
 export interface Story extends Omit<RaftScenario, 'step'> {
   /** A question for a learner whose Raft breaks the scenario's own rule. */
   readonly hint: string
+  /** The limit that the host sets. By default, the seed chooses it. */
+  readonly maxEntries?: number
 }
 
 export const ELECTION_TIMEOUT_MS = TIMING.electionTicks * TICK_MS
+export const STEP_DOWN_TIMEOUTS = 4
+/** The time counts from the last answer, which may still be on its way at the cut. */
+const LAST_ANSWER_MS = 5 * TICK_MS
 const READ_LIMIT_MS = 2_000
 
 export const anySize = (seed: number) => ({ members: sizeFor(seed) })
@@ -54,15 +59,37 @@ export function proposeMany(stage: RaftStage, leader: MemberId, prefix: string, 
 
 /** Asks a member for reads, and waits for all its answers. */
 export function readFrom(stage: RaftStage, id: MemberId, ...reads: readonly string[]): void {
-  const { cluster } = stage
-  for (const read of reads) cluster.read(id, read)
-  const open = () => reads.filter((read) => !cluster.reads(id).some(({ context }) => context === read))
-  stage.waitFor(() => open().length === 0, READ_LIMIT_MS)
-  stage.check(open().length === 0, `After 2 seconds without a fault, ${id} has not answered the read "${open()[0]}".`)
+  for (const read of reads) stage.cluster.read(id, read)
+  waitForReads(stage, id, reads)
 }
 
-/** Repeats a candidate's request, as the network may do at any later time. Its log is as up to date as any in its term. */
-export function sendLateVoteRequest({ cluster }: RaftStage, from: MemberId, to: MemberId, term: number): void {
-  const log = { lastLogIndex: 1_000, lastLogTerm: term }
-  cluster.send({ type: 'VoteRequest', from, to, term, ...log, leadershipTransfer: false }, undefined)
+/** Waits for reads that a leader has been asked for. If it has lost its office in a fault, it may forget them. */
+export function answers(stage: RaftStage, leader: MemberId, ...reads: readonly string[]): void {
+  const status = () => stage.cluster.status(leader)!
+  const { term } = status()
+  waitForReads(stage, leader, reads, () => status().role !== 'leader' || status().term !== term)
+}
+
+function waitForReads(stage: RaftStage, id: MemberId, reads: readonly string[], mayForget = () => false): void {
+  const { cluster } = stage
+  const open = () => reads.filter((read) => !cluster.reads(id).some(({ context }) => context === read))
+  const isDone = stage.waitFor(() => open().length === 0 || mayForget(), READ_LIMIT_MS)
+  stage.check(isDone, `After 2 seconds without a fault, ${id} has not answered the read "${open()[0]}".`)
+}
+
+export function staysLeader(stage: RaftStage, leader: MemberId, ms: number): void {
+  const { cluster } = stage
+  const { term } = cluster.status(leader)!
+  const isOver = () => cluster.status(leader)!.role !== 'leader' || cluster.status(leader)!.term !== term
+  stage.check(!stage.waitFor(isOver, ms), `${leader} no longer leads term ${term}, although a majority can answer it.`)
+}
+
+/** @param meanwhile is called every few milliseconds */
+export function stepsDown(stage: RaftStage, leader: MemberId, meanwhile = () => {}): void {
+  const limitMs = STEP_DOWN_TIMEOUTS * ELECTION_TIMEOUT_MS
+  const hasEnded = stage.waitFor(() => {
+    meanwhile()
+    return stage.cluster.status(leader)!.role !== 'leader'
+  }, limitMs + LAST_ANSWER_MS)
+  stage.check(hasEnded, `${leader} has not heard a majority for ${limitMs / TICK_MS} ticks, and is still a leader.`)
 }

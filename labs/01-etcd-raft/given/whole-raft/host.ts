@@ -6,6 +6,8 @@
  * notes what you ask for. Afterwards the host writes to the disk, then sends the messages, and then applies the entries.
  * So a message never promises something that you have saved in the same call, and that a crash can still lose.
  *
+ * All that the host hands you is frozen. Copy an array before you change it.
+ *
  * Source: Raft figures 2 and 13.
  */
 import type { Entry, MemberId, Message, Snapshot } from './messages.ts'
@@ -35,7 +37,7 @@ export interface WholeRaft {
 export interface Status {
   readonly role: 'follower' | 'candidate' | 'leader'
   readonly term: number
-  /** The leader of `term`, as far as this member knows. A leader names itself. */
+  /** The leader of `term`, once this member has heard from it. A leader names itself, until it steps down. */
   readonly leader: MemberId | null
   /** After a start, this is the index of the snapshot. */
   readonly commitIndex: number

@@ -1,9 +1,13 @@
 /**
  * Runs the Raft of step 1.15, and records what it asks of its host. Each input returns these requests as plain data, so
  * the tests can examine them, and the checker needs only one call to its sandbox.
+ *
+ * The tests and a cluster both reach the Raft through this class. So both hand it the same inputs: frozen copies, which
+ * have only the fields that `host.ts` and `messages.ts` declare.
  */
 import { createRaft } from '#etcd/whole-raft.ts'
-import type { Host, Status, WholeRaft } from './host.ts'
+import { randomNumbers } from '#kit/random-numbers.ts'
+import type { Host, Status, Stored, WholeRaft } from './host.ts'
 import type { Entry, MemberId, Message, Snapshot } from './messages.ts'
 
 export type Settings = Pick<Host, 'id' | 'members' | 'heartbeatTicks' | 'electionTicks' | 'maxEntries' | 'stored'> & {
@@ -34,37 +38,76 @@ export interface Output {
 /** A member's Raft. Its first input is `start`. */
 export type Member = Pick<RecordedRaft, 'handle'>
 
+const BETWEEN_INPUTS =
+  "A member's host is called while that member handles no input. Do all the work before your method returns, without " +
+  'promises, and keep no state outside `createRaft`, because all members of a test share such variables.'
+
 export class RecordedRaft {
   readonly #raft: WholeRaft
   /** If an input throws, its calls stay here, and leave with the next output. */
-  #calls: Call[] = []
+  readonly #calls: Call[] = []
+  /** The start counts as an input. */
+  #hasInput = true
 
-  constructor({ seed, ...settings }: Settings) {
+  constructor({ seed, members, stored, ...settings }: Settings) {
     // The copies protect a call from later changes of its arguments.
     this.#raft = createRaft({
       ...settings,
+      members: Object.freeze([...members]),
+      stored: frozenStored(stored),
       random: randomNumbers(seed),
-      saveTerm: (term, votedFor) => void this.#calls.push({ kind: 'saveTerm', term, votedFor }),
-      saveEntries: (entries) => void this.#calls.push({ kind: 'saveEntries', entries: entries.map(copyEntry) }),
-      installSnapshot: (snapshot) => void this.#calls.push({ kind: 'installSnapshot', snapshot: { ...snapshot } }),
-      send: (message) => void this.#calls.push({ kind: 'send', message: copyMessage(message) }),
-      apply: (entry) => void this.#calls.push({ kind: 'apply', entry: copyEntry(entry) }),
-      confirmRead: (id, index) => void this.#calls.push({ kind: 'confirmRead', id, index }),
+      saveTerm: (term, votedFor) => this.#note({ kind: 'saveTerm', term, votedFor }),
+      saveEntries: (entries) => this.#note({ kind: 'saveEntries', entries: entries.map(copyEntry) }),
+      installSnapshot: (snapshot) => this.#note({ kind: 'installSnapshot', snapshot: { ...snapshot } }),
+      send: (message) => this.#note({ kind: 'send', message: copyMessage(message) }),
+      apply: (entry) => this.#note({ kind: 'apply', entry: copyEntry(entry) }),
+      confirmRead: (id, index) => this.#note({ kind: 'confirmRead', id, index }),
     })
+    this.#hasInput = false
   }
 
   handle(input: Input): Output {
+    this.#hasInput = true
+    try {
+      this.#give(input)
+      const { role, term, leader, commitIndex } = this.#raft.status()
+      return { calls: this.#calls.splice(0), status: { role, term, leader, commitIndex } }
+    } finally {
+      this.#hasInput = false
+    }
+  }
+
+  #give(input: Input): void {
     const raft = this.#raft
     if (input.kind === 'tick') raft.tick()
-    else if (input.kind === 'receive') raft.receive(input.message)
+    else if (input.kind === 'receive') raft.receive(frozenMessage(input.message))
     else if (input.kind === 'propose') raft.propose(input.command)
     else if (input.kind === 'read') raft.read(input.id)
-    else if (input.kind === 'compact') raft.compact(input.snapshot)
-    const { role, term, leader, commitIndex } = raft.status()
-    const calls = this.#calls
-    this.#calls = []
-    return { calls, status: { role, term, leader, commitIndex } }
+    else if (input.kind === 'compact') raft.compact(frozenSnapshot(input.snapshot))
   }
+
+  #note(call: Call): void {
+    if (!this.#hasInput) throw new Error(BETWEEN_INPUTS)
+    this.#calls.push(call)
+  }
+}
+
+function frozenStored({ term, votedFor, snapshot, entries }: Stored): Stored {
+  const copies = entries.map((entry) => Object.freeze(copyEntry(entry)))
+  return Object.freeze({ term, votedFor, snapshot: frozenSnapshot(snapshot), entries: Object.freeze(copies) })
+}
+
+function frozenSnapshot({ index, term }: Snapshot): Snapshot {
+  return Object.freeze({ index, term })
+}
+
+/** A message that a cluster has decoded has the fields of all other types, too. */
+function frozenMessage(message: Message): Message {
+  const copy = copyMessage(message)
+  if (copy.type === 'AppendRequest') Object.freeze(copy.entries).forEach(Object.freeze)
+  else if (copy.type === 'AppendResponse') Object.freeze(copy.conflict)
+  else if (copy.type === 'InstallSnapshot') Object.freeze(copy.snapshot)
+  return Object.freeze(copy)
 }
 
 function copyEntry(entry: Entry | undefined): Entry {
@@ -107,16 +150,5 @@ function copyMessage(message: Message): Message {
       }
     default:
       throw new TypeError(`There is no message of the type ${(message as { type: unknown }).type}.`)
-  }
-}
-
-/** The algorithm is mulberry32. */
-function randomNumbers(seed: number): () => number {
-  let state = seed >>> 0
-  return () => {
-    state = (state + 0x6d2b79f5) >>> 0
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1)
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
   }
 }

@@ -1,0 +1,69 @@
+/** What a whole Raft is handed, and what the report says when it breaks a rule. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import type { Message } from '#etcd/given/whole-raft/messages.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { loadWholeRaft } from './load-raft.ts'
+import { playWholeRaft } from './play.ts'
+import { wholeRaftScenarios } from './scenarios.ts'
+
+const OUR_RAFT = join(repositoryRoot, 'solutions/01-etcd-raft/whole-raft.ts')
+const STORED = { term: 0, votedFor: null, snapshot: { index: 0, term: 0 }, entries: [] }
+const SETTINGS = {
+  id: 'a',
+  members: ['a', 'b', 'c'],
+  heartbeatTicks: 1,
+  electionTicks: 10,
+  maxEntries: 1,
+  seed: 1,
+  stored: STORED,
+}
+
+function ourRaftWith(find: string, replace: string) {
+  const source = readFileSync(OUR_RAFT, 'utf8')
+  expect(source).toContain(find)
+  return loadWholeRaft({ replaced: { path: OUR_RAFT, source: source.replace(find, replace) } })
+}
+
+const scenario = (name: string) => wholeRaftScenarios.find((each) => each.name === name)!
+
+it('hands a Raft only the declared fields of a message that a cluster has decoded', async () => {
+  const start = await ourRaftWith("if (message.type === 'AppendRequest')", "if ('entries' in message)")
+  const request = { type: 'VoteRequest', from: 'b', to: 'a', term: 1, lastLogIndex: 0, lastLogTerm: 0 }
+  const message = { ...request, entries: [], granted: false } as Message
+  const { calls } = start(SETTINGS).handle({ kind: 'receive', message })
+  expect(calls.at(-1)).toMatchObject({ kind: 'send', message: { type: 'VoteResponse', granted: true } })
+})
+
+it('refuses a call of the host between inputs', async () => {
+  const start = await ourRaftWith('return new Raft(host)', 'return new Raft((shared ??= host))\n}\nlet shared\n{')
+  expect(String(playWholeRaft(scenario('first-election'), 1, start).error)).toContain(
+    'keep no state outside `createRaft`',
+  )
+})
+
+it('ends the report and the trace with the input that broke the rule, and with what the member did', async () => {
+  const start = await ourRaftWith('this.#host.saveTerm(term, votedFor)', 'this.#host.saveTerm(term, null)')
+  const { error, trace } = playWholeRaft(scenario('power-failure'), 1, start)
+  const [sentence, events] = (error as Error).message.split('\n\n') as [string, string]
+  const [, id] = /^Stage 3 of 5, crashes and restarts: (\w) votes for \1 in term 1/.exec(sentence)!
+  expect(events).toMatch(/gets a tick\n +→ saveTerm\(1, null\)\n +→ send VoteRequest to .*\n +→ status: candidate.*$/)
+  expect(trace.events.slice(trace.failure!.event - 1)).toMatchObject([
+    { kind: 'state', member: id, status: { role: 'candidate', term: 1 } },
+    { kind: 'ask', member: id, what: expect.stringContaining('gets a tick → saveTerm(1, null)') },
+  ])
+})
+
+it('shows the number that has misled a leader', async () => {
+  const start = await ourRaftWith('isCurrent ? request.readRound : 0', 'request.readRound')
+  const { error } = playWholeRaft(scenario('proof-from-earlier-term'), 1, start)
+  expect(String(error)).toMatch(/accepted false, .*conflict \d+@0, readRound 31\n +→ confirmRead/)
+})
+
+it('repeats a run of a Raft that uses Math.random', async () => {
+  const start = await ourRaftWith('random() * electionTicks', 'Math.random() * electionTicks')
+  const play = () => playWholeRaft(scenario('leader-cut-off'), 1, start)
+  expect(play().error).toBeUndefined()
+  expect(play().trace).toEqual(play().trace)
+})
