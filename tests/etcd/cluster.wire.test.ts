@@ -10,7 +10,7 @@ import type { KeyEvent } from '#kit/etcd-api/messages.ts'
 import { eventually, inTime } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
-import { createPeerNetwork } from '#tests/trials/peer-network.ts'
+import { createPeerNetwork } from '#testing/trials/peer-network.ts'
 
 describe('three members', () => {
   const network = createPeerNetwork()

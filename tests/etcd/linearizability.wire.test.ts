@@ -8,11 +8,11 @@
 import { beforeAll, describe, expect } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
-import { bundleMutant } from '#tests/trials/etcd-mutant.ts'
-import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#tests/trials/etcd-trial.ts'
-import { faults } from '#tests/trials/faults.ts'
-import { judgeTrial } from '#tests/trials/judge-trial.ts'
-import { replayHistory, unexplained, wrongAnswers } from '#tests/trials/store-history.ts'
+import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#testing/trials/etcd-trial.ts'
+import { faults } from '#testing/trials/faults.ts'
+import { judgeTrial } from '#testing/trials/judge-trial.ts'
+import { replayHistory, unexplained, wrongAnswers } from '#testing/trials/store-history.ts'
+import { bundleMutant } from './etcd-mutant.ts'
 
 const LIMIT_MS = 300_000
 const newSeed = () => Number(process.env.SEED ?? Date.now() % 1_000_000)

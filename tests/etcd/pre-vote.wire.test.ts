@@ -13,7 +13,7 @@ import {
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { createPeerNetwork } from '#tests/trials/peer-network.ts'
+import { createPeerNetwork } from '#testing/trials/peer-network.ts'
 
 /** An election timeout is drawn from up to twice its setting. Without pre-vote, a member raises its term by then. */
 const LONGER_THAN_TIMEOUT_MS = 2.2 * STEADY_ELECTION_TIMEOUT_MS

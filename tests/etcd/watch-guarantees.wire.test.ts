@@ -5,12 +5,12 @@
  */
 import { beforeAll, describe, expect } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'
-import { bundleMutant } from '#tests/trials/etcd-mutant.ts'
-import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#tests/trials/etcd-trial.ts'
-import { faults } from '#tests/trials/faults.ts'
-import { judgeTrial } from '#tests/trials/judge-trial.ts'
-import { replayHistory } from '#tests/trials/store-history.ts'
-import { brokenGuarantees } from '#tests/trials/watch-guarantees.ts'
+import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#testing/trials/etcd-trial.ts'
+import { faults } from '#testing/trials/faults.ts'
+import { judgeTrial } from '#testing/trials/judge-trial.ts'
+import { replayHistory } from '#testing/trials/store-history.ts'
+import { brokenGuarantees } from '#testing/trials/watch-guarantees.ts'
+import { bundleMutant } from './etcd-mutant.ts'
 
 const LIMIT_MS = 300_000
 const SOURCE = 'etcd, "Watch API guarantees"'

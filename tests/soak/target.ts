@@ -10,10 +10,10 @@ import { InvariantViolation } from '#simulators/raft/rules.ts'
 import { soakScenario } from '#simulators/raft/scenarios/soak.ts'
 import { createRandom } from '#simulators/random.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { runTrial, SNAPSHOTS_OFTEN, type TrialOptions } from '#testing/trials/etcd-trial.ts'
+import { faults } from '#testing/trials/faults.ts'
+import { judgeTrial } from '#testing/trials/judge-trial.ts'
 import { ALL_LABS } from '../own-code.ts'
-import { runTrial, SNAPSHOTS_OFTEN, type TrialOptions } from '../trials/etcd-trial.ts'
-import { faults } from '../trials/faults.ts'
-import { judgeTrial } from '../trials/judge-trial.ts'
 
 /** A test that runs with one seed after another, until one of them breaks a rule. */
 export interface SoakTarget {

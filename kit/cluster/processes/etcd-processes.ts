@@ -5,6 +5,7 @@
  * members either repeats a request that fails, or starts them with `STEADY_ELECTION_TIMEOUT_MS`.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { rmSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -96,7 +97,6 @@ export async function startEtcdProcesses(options: EtcdProcessesOptions) {
         env: { ...process.env, ETCD_UNSUPPORTED_ARCH: process.arch },
       },
     )
-    endWithUs(child)
     child.stderr.on('data', (text) => {
       member(name).output += text
     })
@@ -110,6 +110,12 @@ export async function startEtcdProcesses(options: EtcdProcessesOptions) {
     member(name).process?.kill('SIGKILL')
     await exited(name)
   }
+  /** A program that ends without stopping its members, for whatever reason, must not leave them behind. */
+  const endWithUs = () => {
+    for (const each of members.values()) each.process?.kill('SIGKILL')
+    rmSync(directory, { recursive: true, force: true, maxRetries: 5 })
+  }
+  process.once('exit', endWithUs)
   for (const name of names) start(name)
   return {
     names,
@@ -134,6 +140,7 @@ export async function startEtcdProcesses(options: EtcdProcessesOptions) {
     /** Kills all members and removes their data. */
     async stop(): Promise<void> {
       await Promise.all([...members.keys()].map(kill))
+      process.off('exit', endWithUs)
       await rm(directory, { recursive: true, force: true })
     },
   }
@@ -170,20 +177,4 @@ async function bundledFiles(): Promise<readonly (readonly [name: string, content
 function upstreamFlags(clientUrl: string, peerUrl: string): readonly string[] {
   const advertised = ['--advertise-client-urls', clientUrl, '--initial-advertise-peer-urls', peerUrl]
   return [...advertised, '--log-level', 'error']
-}
-
-const running = new Set<ChildProcess>()
-
-/** A test that ends without stopping its members, for whatever reason, must not leave them behind. */
-function endWithUs(child: ChildProcess): void {
-  if (running.size === 0) process.once('exit', endAll)
-  running.add(child)
-  child.once('exit', () => {
-    running.delete(child)
-    if (running.size === 0) process.off('exit', endAll)
-  })
-}
-
-function endAll(): void {
-  for (const child of running) child.kill('SIGKILL')
 }

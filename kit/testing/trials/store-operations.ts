@@ -84,7 +84,7 @@ export function describeRequest(request: StoreRequest): string {
   }
 }
 
-export function describeAnswer({ revision, found, succeeded }: StoreAnswer): string {
+function describeAnswer({ revision, found, succeeded }: StoreAnswer): string {
   const outcome = succeeded === undefined ? '' : succeeded ? 'done, ' : 'not done, '
   const what = Object.entries(found).map(([key, version]) => `${key} ${describeVersion(version)}`)
   return `${outcome}at revision ${revision}${what.length > 0 ? `; found ${what.join(', ')}` : ''}`
@@ -92,4 +92,14 @@ export function describeAnswer({ revision, found, succeeded }: StoreAnswer): str
 
 function describeVersion(version: Version | null): string {
   return version ? `= ${version.value} of revision ${version.modRevision}` : 'absent'
+}
+
+/** A line for each answered operation, in the order of their calls. */
+export function describeOperations(operations: readonly StoreOperation[]): string[] {
+  return operations
+    .toSorted((a, b) => a.calledAt - b.calledAt)
+    .map(({ client, member, request, answer, fromMs, toMs }) => {
+      const asked = `${client} asks member ${member}: ${describeRequest(request)}`
+      return `  ${(fromMs / 1000).toFixed(3)} s  ${asked}. Answer after ${Math.ceil(toMs - fromMs)} ms: ${describeAnswer(answer!)}`
+    })
 }

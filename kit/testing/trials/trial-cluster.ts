@@ -4,7 +4,7 @@
 import { type EtcdProcesses, type EtcdProcessesOptions, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import type { Random } from '#simulators/random.ts'
-import { eventually, until } from '#testing/eventually.ts'
+import { eventually, until } from '../eventually.ts'
 import { createPeerNetwork, type PeerNetwork } from './peer-network.ts'
 import { startWorkload, type Workload } from './workload.ts'
 

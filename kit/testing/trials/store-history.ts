@@ -8,7 +8,7 @@
  * Source: Herlihy & Wing, "Linearizability" (1990); etcd, "KV API guarantees".
  */
 import {
-  describeAnswer,
+  describeOperations,
   describeRequest,
   hasChanged,
   isSame,
@@ -54,10 +54,12 @@ export function unexplained(operations: readonly StoreOperation[], history: Hist
   const describe = (revision: number) => (changes.get(revision) ?? []).map(describeEvent).join(' and ')
 
   const acknowledged = operations.filter(({ request, answer }) => answer && hasChanged(request, answer))
-  const lost = acknowledged.flatMap(({ request, answer, client, member }) => {
+  const lost = acknowledged.flatMap((operation) => {
+    const { request, answer, client, member } = operation
     const { revision } = answer!
     if (explains(request, changes.get(revision) ?? [])) return []
-    return `"${describeRequest(request)}" was acknowledged to ${client} by member ${member} as revision ${revision}, and is lost: the history has ${describe(revision) || 'nothing'} there`
+    const sentence = `"${describeRequest(request)}" was acknowledged to ${client} by member ${member} as revision ${revision}, and is lost: the history has ${describe(revision) || 'nothing'} there`
+    return withOperations(sentence, [operation, ...writesOf(revision, operations)])
   })
 
   // A write without an answer may have taken effect once, at any time after its call.
@@ -92,14 +94,32 @@ export function wrongAnswers(operations: readonly StoreOperation[], history: His
   return operations.flatMap((operation) => {
     const { client, member, request, answer, fromMs } = operation
     if (!answer) return []
-    const told = `"${describeRequest(request)}" by ${client} through member ${member} was answered: ${describeAnswer(answer)}`
+    const told = `"${describeRequest(request)}" by ${client} through member ${member} was answered at revision ${answer.revision}`
     const first = hasChanged(request, answer) ? answer.revision : answer.revision + 1
-    if (!follows(request, answer, stores[first - 1])) return `${told}. The store was different at this revision`
+    if (!follows(request, answer, stores[first - 1])) {
+      const pairs = Object.entries(answer.found).map(
+        ([key, found]) => [found, stores[first - 1]?.get(key) ?? null] as const,
+      )
+      const differing = pairs.find(([found, stored]) => !isSame(found, stored)) ?? []
+      const writes = differing.flatMap((version) => (version ? writesOf(version.modRevision, operations) : []))
+      return withOperations(`${told}. The store was different at this revision`, [operation, ...writes])
+    }
     const shown = newest.get(operation)
     if (!shown || shown.answer!.revision < first) return []
     const gapMs = (fromMs - shown.toMs).toFixed(1)
-    return `${told}. This is an answer from the past: revision ${shown.answer!.revision} had been shown to ${shown.client} ${gapMs} ms before the call`
+    const sentence = `${told}. This is an answer from the past: revision ${shown.answer!.revision} had been shown to ${shown.client} ${gapMs} ms before the call`
+    return withOperations(sentence, [shown, operation])
   })
+}
+
+/** The writes that were acknowledged with this revision. A right store has at most one. */
+function writesOf(revision: number, operations: readonly StoreOperation[]): StoreOperation[] {
+  return operations.filter(({ request, answer }) => answer?.revision === revision && hasChanged(request, answer))
+}
+
+/** Below the sentence, the operations that contradict each other. */
+function withOperations(sentence: string, operations: readonly StoreOperation[]): string {
+  return [sentence, ...describeOperations([...new Set(operations)])].join('\n')
 }
 
 type Store = ReadonlyMap<string, Version>

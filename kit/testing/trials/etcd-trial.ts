@@ -8,7 +8,7 @@
  */
 
 import { createRandom } from '#simulators/random.ts'
-import { eventually } from '#testing/eventually.ts'
+import { eventually } from '../eventually.ts'
 import type { Fault } from './faults.ts'
 import { differencesOf, type Standing } from './judge-trial.ts'
 import type { StoreAnswer, StoreOperation } from './store-operations.ts'

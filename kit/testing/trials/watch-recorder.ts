@@ -3,7 +3,7 @@
  */
 import { createEtcdClient, type EtcdClient, type WatchHandle } from '#kit/etcd-api/client.ts'
 import type { KeyEvent } from '#kit/etcd-api/messages.ts'
-import { until } from '#testing/eventually.ts'
+import { until } from '../eventually.ts'
 import type { WatchedEvent, WatchRecording, WatchResponse, WatchSession } from './watch-guarantees.ts'
 import { PREFIX, versionOf } from './workload.ts'
 

@@ -73,10 +73,14 @@ it('finds acknowledged writes that are lost or different', () => {
   const written = [putX('1', 2), putX('2', 3)]
   expect(unexplained([...written, putX('never answered')], history)).toEqual([])
   expect(unexplained([...written, putX('9', 4)], history)).toEqual([
-    '"put x = 9" was acknowledged to c1 by member b as revision 4, and is lost: the history has nothing there',
+    expect.stringContaining(
+      '"put x = 9" was acknowledged to c1 by member b as revision 4, and is lost: the history has nothing there',
+    ),
   ])
   expect(unexplained([...written, putX('9', 3)], history)).toEqual([
-    expect.stringMatching(/put x = 9.* the history has PUT x at revision 3 there$/),
+    expect.stringMatching(
+      /put x = 9.* the history has PUT x at revision 3 there\n.*: put x = 9\..* revision 3.*\n.*: put x = 2\..* revision 3/,
+    ),
   ])
   const bothKeys = asked(
     { kind: 'swap', keys: ['x', 'y'], ifRevision: 2, value: '2' },
@@ -107,7 +111,11 @@ it('finds an answer that comes from the past, and one that was never right', () 
   const written = asked({ kind: 'put', key: 'x', value: '2' }, { revision: 3, found }, [0, 1])
   expect(wrongAnswers([written, get({ revision: 2, found }, [0, 5])], history), 'at the same time').toEqual([])
   expect(wrongAnswers([written, get({ revision: 2, found }, [2, 5])], history)).toEqual([
-    '"get x" by c1 through member b was answered: at revision 2; found x = 1 of revision 2. This is an answer from the past: revision 3 had been shown to c1 1.0 ms before the call',
+    [
+      '"get x" by c1 through member b was answered at revision 2. This is an answer from the past: revision 3 had been shown to c1 1.0 ms before the call',
+      '  0.000 s  c1 asks member b: put x = 2. Answer after 1 ms: at revision 3; found x = 1 of revision 2',
+      '  0.002 s  c1 asks member b: get x. Answer after 3 ms: at revision 2; found x = 1 of revision 2',
+    ].join('\n'),
   ])
   expect(wrongAnswers([get({ revision: 3, found }, [2, 5])], history)[0]).toMatch(/The store was different at this/)
 })

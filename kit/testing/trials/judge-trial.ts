@@ -6,23 +6,28 @@ import { replayHistory, unexplained, wrongAnswers } from './store-history.ts'
 import type { StoreAnswer } from './store-operations.ts'
 import { brokenGuarantees } from './watch-guarantees.ts'
 
-/** Throws an error with all problems. */
-export function judgeTrial({ operations, watches, differences, history: events, story }: TrialRecord): void {
+/** What clients have noticed comes first. */
+export function problemsOf({ operations, watches, differences, history: events }: TrialRecord): string[] {
   const { history, problems } = replayHistory(events)
-  const found = [
-    ...problems,
-    ...wrongAnswers(operations, history),
+  return [
     ...unexplained(operations, history),
+    ...wrongAnswers(operations, history),
+    ...problems,
     ...watches.flatMap((watch) => brokenGuarantees(watch, history)),
     ...differences,
   ]
+}
+
+/** Throws an error with all problems. */
+export function judgeTrial(record: TrialRecord): void {
+  const found = problemsOf(record)
   if (found.length === 0) return
   const more = found.length > 10 ? `\n- and ${found.length - 10} more` : ''
   throw new Error(
     `${found
       .slice(0, 10)
       .map((problem) => `- ${problem}`)
-      .join('\n')}${more}\n${story}`,
+      .join('\n')}${more}\n${record.story}`,
   )
 }
 
