@@ -15,7 +15,8 @@
  * `--watch`: with --mine, load your code into the running cluster whenever you save it. This terminal then shows what
  * your code prints, and the results of its tests.
  *
- * `--whole-raft`: run the members of etcd on your Raft of step 1.15. This includes --mine 1.
+ * `--whole-raft`: run the members of etcd on your Raft of step 1.15. This includes --mine 1. With --small, your etcd of
+ * step 1.14 runs on it.
  *
  * `--small`: start the small cluster, which consists of the simple components that the lessons build. Add --mine to run
  * your versions of them. This cluster is named "small", and keeps its data separately.
@@ -153,7 +154,7 @@ async function bootHere(flags: UpFlags, start: TypedStart): Promise<number> {
     ])
     if (result?.ready) findings = findingsOf(result)
     else if (result)
-      failure = [...ownCodeLines(cluster.directory, flags, true), failureOf(cluster.directory, result)].join('\n')
+      failure = [...ownCodeLines(cluster.directory, flags, true), await failureOf(cluster.directory, result)].join('\n')
   } catch (error) {
     failure = explainThrown(error)
   }

@@ -42,3 +42,17 @@ export function memberTable(members: readonly MemberState[]): string {
   ])
   return alignColumns([['MEMBER', 'ROLE', 'TERM', 'LAST INDEX', 'COMMIT INDEX', 'ADDRESS', 'NETWORK'], ...rows])
 }
+
+/** It is empty if there is a leader, or if no member answers. */
+export function noLeaderLines(members: readonly MemberState[]): string[] {
+  const roles = members.flatMap(({ role }) => role ?? [])
+  if (roles.length === 0 || roles.includes('leader')) return []
+  return [paint.open('etcd has no leader, so the API server can neither read nor write.')]
+}
+
+/** For a cluster that does not answer: the same lines with the members' table, or none. */
+export async function noLeaderReport(directory: ClusterDirectory): Promise<string[]> {
+  const members = await membersOf(directory)
+  const lines = noLeaderLines(members)
+  return lines.length > 0 ? [...lines, memberTable(members)] : []
+}

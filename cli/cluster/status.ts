@@ -26,7 +26,7 @@ import { paint } from '#terminal/stdout-paint.ts'
 import { describeCodeStatus, heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { setVariable } from '../shell/user-shell.mjs'
 import { paintFault } from '../up/messages.ts'
-import { type MemberState, membersOf, memberTable } from './members.ts'
+import { type MemberState, membersOf, memberTable, noLeaderLines } from './members.ts'
 
 const ANSWER_TIMEOUT_MS = 5_000
 
@@ -173,7 +173,8 @@ function etcdNote(directory: ClusterDirectory, members: readonly MemberState[] =
     setVariable('ETCDCTL_KEY', pki('apiserver-etcd-client.key')),
     'etcdctl get /registry/ --prefix --keys-only',
   ]
-  return `\n\n${memberTable(members)}\n\nTo reach etcd with etcdctl:\n${commands.map((command) => `    ${command}`).join('\n')}`
+  const table = [...noLeaderLines(members), memberTable(members)].join('\n')
+  return `\n\n${table}\n\nTo reach etcd with etcdctl:\n${commands.map((command) => `    ${command}`).join('\n')}`
 }
 
 export function kubeconfig({ name }: { name: string }): void {

@@ -21,6 +21,7 @@ import { listed } from '#kit/counted.ts'
 import { checkSyntax } from '#loading/bundle.mjs'
 import { type OwnTexts, outdatedFiles } from '#loading/own-texts.ts'
 import { paint } from '#terminal/stdout-paint.ts'
+import { noLeaderReport } from '../cluster/members.ts'
 import { emptyParts } from './own-functions.ts'
 import { restartComponent, untilApiAnswers } from './restart.ts'
 
@@ -139,7 +140,8 @@ export class CodeLoader {
       notes.push('You have written no function there yet, so our code stands in.')
     const empty = save.changed.flatMap((file) => emptyParts(file, save.texts.get(file) ?? ''))
     notes.push(...empty.map((symbol) => `Your ${symbol} is empty, so it does nothing and returns undefined.`))
-    const message = [sentences.join(' '), ...notes.map((note) => paint.open(note))].join('\n')
+    const noLeader = problem && programs.includes('etcd') ? await noLeaderReport(this.#directory) : []
+    const message = [sentences.join(' '), ...noLeader, ...notes.map((note) => paint.open(note))].join('\n')
     return { message, hasFailed: problem !== undefined }
   }
 

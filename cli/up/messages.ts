@@ -16,6 +16,7 @@ import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import { paint } from '#terminal/stdout-paint.ts'
+import { noLeaderReport } from '../cluster/members.ts'
 import { heldBackNotes, readCodeStatus } from '../own-code/code-status.ts'
 import { leadAtStart } from '../own-code/lead.ts'
 import { describeLoadError } from '../own-code/load-error.ts'
@@ -91,8 +92,9 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     '',
   ]
   const isReady = faults.length === 0
-  // The small components are written in lessons, which lead the way themselves.
-  const labs = flags.watch && isReady ? parseMine(flags.mine).filter((lab) => !flags.small?.includes(lab)) : []
+  // The small components are written in lessons, which lead the way themselves. A whole Raft replaces lab 1's first tasks.
+  const hasLead = (lab: number) => !flags.small?.includes(lab) && !(flags.wholeRaft && lab === 1)
+  const labs = flags.watch && isReady ? parseMine(flags.mine).filter(hasLead) : []
   const lead = leadAtStart(repositoryRoot, labs, paint)
   const heading = isReady
     ? `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}.`
@@ -131,10 +133,16 @@ export function paintFault(fault: string): string {
 }
 
 /** Why there is no cluster: the cause and the way out. */
-export function failureOf(directory: ClusterDirectory, result: BootResult & { ready: false }): string {
+export async function failureOf(directory: ClusterDirectory, result: BootResult & { ready: false }): Promise<string> {
   const { diagnosis, podCheck } = result
   const logs = `All logs: ${relative(process.cwd(), directory.logs)}${sep}`
-  const lines = [paint.bad('The nodes did not become ready.'), diagnosis.cause, diagnosis.remedy, logs]
+  const lines = [
+    paint.bad('The nodes did not become ready.'),
+    ...(await noLeaderReport(directory)),
+    diagnosis.cause,
+    diagnosis.remedy,
+    logs,
+  ]
   if (podCheck?.result === 'failed') lines.push('', paintFault(podCheck.message))
   return lines.join('\n')
 }
