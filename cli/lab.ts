@@ -10,6 +10,13 @@
  * fails. If you name a FILE, such as labs/03-scheduler/src/queue.ts, the command tests the step that the file belongs
  * to. `--json` prints the result for scripts.
  *
+ * `--seeds COUNT` runs the tests of a whole component, such as step 1.15 or 3.13, so many times, each time with new
+ * random numbers. It stops at the first failure, and prints a command with `--seed NUMBER`, which repeats that run.
+ * Such a run gives no points.
+ *
+ * `--history` runs the Raft of step 1.15 in real processes for two minutes, kills them and cuts their network, and checks
+ * that all answers to clients are linearizable.
+ *
  * Exit code: 0 if all the steps or tests that you asked for pass, 1 if not, 2 for a mistake on the command line.
  * Without an argument, the exit code is always 0.
  */
@@ -31,6 +38,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { pageWidth } from '#terminal/layout.ts'
 import { createPaint, wantsColours } from '#terminal/paint.ts'
 import { UsageError } from '#terminal/usage-error.ts'
+import { runRandomly } from './lab/random-runs.ts'
 import { loadAddOns } from './launch/add-ons.ts'
 import { loadChapters } from './launch/chapters.ts'
 
@@ -42,6 +50,9 @@ export async function main(args: string[]): Promise<number> {
       demo: { type: 'boolean', default: false },
       watch: { type: 'boolean', default: false },
       json: { type: 'boolean', default: false },
+      seeds: { type: 'string' },
+      seed: { type: 'string' },
+      history: { type: 'boolean', default: false },
       testNamePattern: { type: 'string', short: 't' },
     },
   })
@@ -62,6 +73,11 @@ export async function main(args: string[]): Promise<number> {
   if (wantsDemo && (watch || json || words !== undefined || !/\./.test(word ?? ''))) {
     throw new UsageError('--demo needs one step, and no other option. For instance: npm run lab 3.2 -- --demo')
   }
+  const selectByWord = (name: string) => (/[/\\]|\.[a-z]+$/.test(name) ? selectByFile(labs, name) : select(labs, name))
+  if (values.seeds !== undefined || values.seed !== undefined || values.history) {
+    const selection = word && word !== SMALL ? selectByWord(word) : undefined
+    return runRandomly(root, selection, { ...values, words, hasOtherFlags: watch || json || wantsDemo })
+  }
   if (!word || word === SMALL) {
     if (watch) throw new UsageError('Which lab or step? For instance: npm run lab 3 -- --watch')
     if (words !== undefined) throw new UsageError(`Which step? For instance: npm run lab 3.1 -- -t "${words}"`)
@@ -79,7 +95,7 @@ export async function main(args: string[]): Promise<number> {
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
 
-  const { lab, step } = /[/\\]|\.[a-z]+$/.test(word) ? selectByFile(labs, word) : select(labs, word)
+  const { lab, step } = selectByWord(word)
   const steps = step ? [step] : courseSteps(lab)
   if (IS_DEBUGGED) warnOfOtherDebuggers()
   if (IS_DEBUGGED && words === undefined) await runLastReportedTest(root, lab)

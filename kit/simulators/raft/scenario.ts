@@ -63,7 +63,8 @@ function withCause(trace: RaftTrace): RaftTrace {
 }
 
 function replayCommand({ step, name, replay }: RaftScenario, seed: number): string {
-  return replay?.(seed) ?? `npm run trace -- ${step} --scenario ${name} --seed ${seed}`
+  const command = replay?.(seed) ?? `npm run trace -- ${step} --scenario ${name} --seed ${seed}`
+  return process.env.RUN_SEED ? `RUN_SEED=${process.env.RUN_SEED} ${command}` : command
 }
 
 function firstLine(text: string): string {

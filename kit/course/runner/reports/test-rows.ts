@@ -6,7 +6,8 @@ import type { Row } from './difference.ts'
 
 export function testRows(outcome: StepOutcome, paint: Paint, watching: boolean): Row[] {
   const { step, status, tests, leftOutBy } = outcome
-  const flags = watching ? ' --watch' : ''
+  const { RUN_SEED } = process.env
+  const flags = `${watching ? ' --watch' : ''}${RUN_SEED && step.whole ? ` --seed ${RUN_SEED}` : ''}`
   if (leftOutBy === 'words') {
     const all = paint.link(`npm run lab ${step.id}${flags && ` --${flags}`}`)
     return [['Left out', `A run with -t gives no points. To run all tests:\n${all}`]]
