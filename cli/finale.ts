@@ -2,7 +2,7 @@
  * `npm run finale -- [--labs] [--name NAME]`: runs the shop with real containers, on the components that you have built.
  *
  * The cluster uses each of your components from the lessons that passes all tests of its chapter, and our versions of
- * the others. The manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a
+ * the others. If your Raft of step 1.15 passes, etcd runs on it. The manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a
  * pod, a container, etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
  *
  * `--labs`: run the big cluster instead, with your code of each lab that fails no test. It names your functions as they

@@ -4,7 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
@@ -37,17 +37,17 @@ function createKit(raft: string) {
     rmSync(root, { recursive: true, force: true, maxRetries: 10 })
   }, WAIT_MS)
   const findLeader = async () => /^(etcd-\d) +leader .* connected$/m.exec(await run(`${CLUSTER} status`))![1]!
-  return { run, leader: () => eventually(findLeader, WAIT_MS) }
+  return { root, run, leader: () => eventually(findLeader, WAIT_MS) }
 }
 
-/** Creates one ConfigMap after the other. A write that fails is not counted, whether it has happened or not. */
-function keepCreating(run: (command: string) => Promise<string>) {
+/** Creates one object after the other. A write that fails is not counted, whether it has happened or not. */
+function keepCreating(run: (command: string) => Promise<string>, kind = 'configmap', flags = '') {
   const confirmed: string[] = []
   let isStopped = false
   const writing = (async () => {
     for (let count = 0; !isStopped; count++) {
-      await run(`kubectl create configmap order-${count}`).then(
-        () => confirmed.push(`configmap/order-${count}`),
+      await run(`kubectl create ${kind} order-${count} ${flags}`).then(
+        () => confirmed.push(`${kind.split(' ')[0]}/order-${count}`),
         () => undefined,
       )
       await sleep(100)
@@ -66,7 +66,40 @@ function keepCreating(run: (command: string) => Promise<string>) {
   }
 }
 
+describeWith(['kubectl'], 'the small cluster on a whole Raft', () => {
+  it('runs a whole etcd on it, and loses no confirmed write when the leader is killed', {
+    timeout: LIMIT_MS,
+  }, async () => {
+    const { root, run } = createKit(readWholeRaft(WHOLE_RAFTS[0]))
+    const etcd = 'small-etcd.ts'
+    copyFileSync(join(root, 'solutions/01-etcd-raft', etcd), join(root, 'labs/01-etcd-raft/src', etcd))
+    expect(await run(`${START} --small --name default --nodes 1`)).toMatch(/your code runs in 1\.14\D+1\.15/)
+    const writer = keepCreating(run, 'service clusterip', '--tcp=80')
+    onTestFinished(async () => void (await writer.stop()))
+    await writer.progress()
+    const leader = await eventually(async () => {
+      const log = await run(`${CLUSTER} logs etcd-1`)
+      return [...log.matchAll(/(etcd-\d) is the leader/g)].at(-1)![1]
+    })
+    await run(`${CLUSTER} kill ${leader}`)
+    await writer.progress()
+    const confirmed = await writer.stop()
+    const names = await eventually(() => run('kubectl get services -o name'))
+    expect(names.split('\n')).toEqual(expect.arrayContaining(confirmed))
+  })
+})
+
 describeWith(['kubectl', 'etcdctl'], 'a cluster on a whole Raft', () => {
+  it('says that etcd has no leader, if the Raft never elects one', {
+    tags: 'not-sampled',
+    timeout: LIMIT_MS,
+  }, async () => {
+    const { run } = createKit(
+      readWholeRaft('heartbeats-only').replace('if (isMajorityWithMe(supporters.size)) becomeLeader()', ''),
+    )
+    await expect(run(START)).rejects.toThrow(/etcd has no leader.*\nMEMBER +ROLE.*\netcd-1 +(follower|candidate)/)
+  })
+
   const chosen = sample(WHOLE_RAFTS, { of: 'Rafts', first: 1 })
 
   it.each(chosen)('%s loses no confirmed write, and starts without a cut', { timeout: LIMIT_MS }, async (name) => {

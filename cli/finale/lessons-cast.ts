@@ -5,7 +5,7 @@ import { writtenFunctions } from '#course/runner/parts/parts.ts'
 import { paint } from '#terminal/stdout-paint.ts'
 import { readUpFlags } from '../up/cluster-options.ts'
 import type { Cast } from './cast.ts'
-import { judgeOwnComponents, type OwnComponent } from './own-components.ts'
+import { isWholeRaft, judgeOwnComponents, type OwnComponent } from './own-components.ts'
 import type { ShopManifest } from './shop-manifest.ts'
 
 export async function castOfLessons(root: string, name: string, manifest: ShopManifest): Promise<Cast> {
@@ -15,12 +15,16 @@ export async function castOfLessons(root: string, name: string, manifest: ShopMa
   const components = await judgeOwnComponents(root)
   const own = components.filter(({ state }) => state === 'finished')
   const mine = [...new Set(own.map(({ lab }) => lab))].join()
+  const raft = own.some(({ step }) => isWholeRaft(step)) ? ['--whole-raft'] : []
   return {
     introduction: components.map(whoseComponent).join('\n'),
-    flags: { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) },
+    flags: {
+      ...readUpFlags(['--small', '--name', name, '--mine', mine, ...raft]),
+      ownFiles: own.map(({ file }) => file),
+    },
     manifest,
     howToEnd: 'Ctrl-C stops everything.',
-    sayFarewell: async () => console.log(inviteOwnApp(mine)),
+    sayFarewell: async () => console.log(inviteOwnApp([...(mine ? ['--mine', mine] : []), ...raft])),
   }
 }
 
@@ -34,12 +38,12 @@ function whoseComponent({ step, state }: OwnComponent): string {
   return `    ${step.files[0]!.padEnd(22)} ${whose[state]}`
 }
 
-/** @param mine the labs of which the learner has finished a component */
-function inviteOwnApp(mine: string): string {
+/** @param ownFlags those that choose the learner's finished components */
+function inviteOwnApp(ownFlags: readonly string[]): string {
   return [
     '',
     `${paint.strong('Now run your own app.')} Any image that you build runs on this Kubernetes:`,
-    `    npm start -- --small${mine ? ` --mine ${mine}` : ''} --detach`,
+    `    npm start -- ${['--small', ...ownFlags, '--detach'].join(' ')}`,
     '    docker build --tag my-app:1 path/to/your/app',
     '    kubectl apply -f my-app.yaml',
     '    npm run cluster -- open my-app',

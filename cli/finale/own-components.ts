@@ -1,4 +1,4 @@
-/** Which of the learner's small components are finished. Their tests decide, and not the record of lessons. */
+/** Which of the learner's small components are finished, and their whole Raft. Their tests decide, and not the record of lessons. */
 import { readCatalog, type Step, shortPath } from '#course/catalog.ts'
 import { couldNotBeTested, isNotBegun, judgeStep } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
@@ -12,12 +12,19 @@ export interface OwnComponent {
   readonly state: 'finished' | 'not finished' | 'untestable' | 'not begun'
 }
 
+export function isWholeRaft({ whole, small }: Step): boolean {
+  return Boolean(whole) && !small
+}
+
 export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> {
   const labs = readCatalog(root)
   const encores = labs.flatMap((lab) => lab.steps.filter(({ encore }) => encore))
-  const steps = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))
+  const components = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))
   const labOf = (step: Step) => labs.find((lab) => lab.steps.includes(step))!
   const partsOf = (step: Step) => readParts(root, labOf(step), step)
+  // The lessons do not ask for a Raft, so only somebody who has begun one hears of it.
+  const rafts = labs.flatMap((lab) => lab.steps.filter((step) => isWholeRaft(step) && !isNotBegun(partsOf(step))))
+  const steps = [...components, ...rafts]
   const begun = steps.filter((step) => !isNotBegun(partsOf(step)))
   const states = new Map<Step, OwnComponent['state']>(begun.map((step) => [step, 'untestable']))
   if (begun.length > 0) {

@@ -124,7 +124,6 @@ function refuse(flag: string, other: string, why: string): never {
 
 function checkWholeRaft(values: Readonly<Record<string, string | boolean | undefined>>): void {
   const flag = '--whole-raft'
-  if (values.small === 'all') refuse(flag, '--small', 'the small etcd has a finished Raft')
   if (values['in-process']) refuse(flag, '--in-process', 'its members run only as processes')
   if (values['etcd-members'] === '1') refuse(flag, '--etcd-members 1', 'step 1.15 is about three to five members')
   if (unlessNone(values['etcd-endpoints'] as string | undefined))

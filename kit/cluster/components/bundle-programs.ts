@@ -89,11 +89,11 @@ export function programFile(
   return join(directory.programs, `${sourceOf(program, options)}.mjs`)
 }
 
-/** A small component needs no other step. So the learner's other files of its lab, which may be half done, stay out. */
+/** A small component and a whole Raft need no other step. So the learner's other files of its lab, which may be half done, stay out. */
 function filesInUse(small: SmallLabs): string[] {
   return Object.values(LAB_OF).flatMap((lab) =>
     listFolder(join(repositoryRoot, 'solutions', lab), { recursive: true })
-      .filter((file) => file.startsWith('small-') || !small.includes(Number.parseInt(lab, 10)))
+      .filter((file) => /^(small-|whole-raft\.)/.test(file) || !small.includes(Number.parseInt(lab, 10)))
       .map((file) => `labs/${lab}/src/${withSlashes(file)}`),
   )
 }

@@ -99,10 +99,8 @@ export function sourceOf(
   program: Program,
   { small, wholeRaft }: Pick<ComponentOptions, 'small' | 'wholeRaft'>,
 ): string {
-  if (program === 'etcd' && wholeRaft) return 'whole-raft-etcd'
-  return SMALL_PROGRAM_NAMES.includes(program) && small?.includes(LAB_OF_PROGRAM[program])
-    ? `small-${program}`
-    : program
+  const name = program === 'etcd' && wholeRaft ? 'whole-raft-etcd' : program
+  return SMALL_PROGRAM_NAMES.includes(program) && small?.includes(LAB_OF_PROGRAM[program]) ? `small-${name}` : name
 }
 
 function plan(options: ComponentOptions, { name, program, node }: ListedComponent): Component {

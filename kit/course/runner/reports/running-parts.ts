@@ -40,9 +40,10 @@ export function ownSteps(
   const lines = labs.flatMap((lab) => {
     const isInUse = ({ files }: Step) => functions.some((name) => name.startsWith(`labs/${lab.name}/src/${files[0]}:`))
     // A whole step that is no small component runs only if the start has asked for it.
-    const steps = lab.steps.filter((step) =>
-      isSmall(lab.number) ? step.small : !step.whole || (!step.small && isInUse(step)),
-    )
+    const steps = lab.steps.filter((step) => {
+      if (step.whole && !step.small) return isInUse(step)
+      return isSmall(lab.number) ? step.small : !step.whole
+    })
     const parts = runningParts(readLabParts(root, lab), lab, functions).filter(({ step }) =>
       steps.some(({ id }) => id === step),
     )

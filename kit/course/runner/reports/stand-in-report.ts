@@ -32,8 +32,8 @@ export function standIns(
     const about = `Lab ${lab.number} (${lab.title})`
     const small = smallSteps(lab)
     const wholeRaft = lab.steps.filter((step) => step.whole && !step.small)
-    const isWhole = isWholeRaft && wholeRaft.length > 0
-    const among = isSmall(lab.number) ? small : isWhole ? wholeRaft : courseSteps(lab)
+    const whole = [...(isSmall(lab.number) ? small : []), ...(isWholeRaft ? wholeRaft : [])]
+    const among = isSmall(lab.number) || whole.length > 0 ? whole : courseSteps(lab)
     const steps = unwrittenSteps(root, lab, among)
     const isBegun = readLabParts(root, lab).some(({ step, written }) => written && among.some(({ id }) => id === step))
     const lines: string[] = []
