@@ -6,7 +6,9 @@
 import { describeError } from '#kit/contracts/log.ts'
 import type { Sample } from '#shop/traffic.ts'
 import { isApplied } from '#simulation/terminal/kubectl/is-applied.ts'
+import { type FileChange, type SavedTexts, SharedFiles } from '#simulation/terminal/shared-files.ts'
 import type { ComponentName } from './components.ts'
+import { MANIFEST } from './exercise.ts'
 import { EXERCISES } from './exercises/list.ts'
 import type { OwnFile } from './own-files.ts'
 import { openShop, playAnswer } from './play-actions.ts'
@@ -34,12 +36,15 @@ export type ShopRequest =
   | ({ readonly do: 'rehearse' } & ShopToPlay)
   /** The answer is the next view. */
   | { readonly do: 'pass'; readonly ms: number }
-  /** The command goes on while time passes. The answer is its end. */
-  | { readonly do: 'run'; readonly script: string; readonly manifest: string }
+  /** The command goes on while time passes. The answer is its end. `files` are the other files that a page has saved. */
+  | { readonly do: 'run'; readonly script: string; readonly manifest: string; readonly files?: SavedTexts | undefined }
   | { readonly do: 'interrupt' }
-  | { readonly do: 'complete'; readonly line: string }
+  | { readonly do: 'complete'; readonly line: string; readonly files?: SavedTexts | undefined }
 
-export type ShopSign = { readonly output: string; readonly stream: 'stdout' | 'stderr' } | { readonly isAlive: true }
+export type ShopSign =
+  | { readonly output: string; readonly stream: 'stdout' | 'stderr' }
+  | { readonly fileChanges: readonly FileChange[] }
+  | { readonly isAlive: true }
 
 export interface CommandEnd {
   readonly exitCode: number
@@ -47,7 +52,6 @@ export interface CommandEnd {
   readonly manifest: string
   /** Whether the cluster has that manifest. */
   readonly isApplied: boolean
-  readonly hasOtherFiles: boolean
 }
 
 export interface Rehearsal {
@@ -67,6 +71,7 @@ const SIGN_EVERY_MS = 1_000
 /** Returns the function that answers requests. */
 export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Promise<unknown> {
   let shop: Shop
+  let sharedFiles: SharedFiles
   let nextView: () => ShopView
   let command = new AbortController()
   // Code that never waits keeps this timer from firing.
@@ -79,19 +84,28 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
     return openShop({ exercise: EXERCISES[id]!, cluster, files: own })
   }
 
+  function reportFiles(): void {
+    const fileChanges = sharedFiles.changes()
+    if (fileChanges.length > 0) say({ fileChanges })
+  }
+
   async function run(script: string, manifest: string): Promise<CommandEnd> {
     command = new AbortController()
     shop.manifest = manifest
-    const write = (output: string, stream: 'stdout' | 'stderr') => say({ output, stream })
+    const write = (output: string, stream: 'stdout' | 'stderr') => {
+      reportFiles()
+      say({ output, stream })
+    }
     const exitCode = await shop.run(script, { write, signal: command.signal })
-    const { hasOtherFiles } = shop
-    return { exitCode, manifest: shop.manifest, isApplied: isApplied(shop.cluster, shop.manifest), hasOtherFiles }
+    reportFiles()
+    return { exitCode, manifest: shop.manifest, isApplied: isApplied(shop.cluster, shop.manifest) }
   }
 
   return async (request) => {
     switch (request.do) {
       case 'open':
         shop = await open(request)
+        sharedFiles = new SharedFiles(shop.terminal.files, (name) => name !== MANIFEST)
         nextView = followShop(shop)
         return undefined
       case 'rehearse':
@@ -100,12 +114,15 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
           .catch((error: unknown): Rehearsal => ({ failure: describeError(error), visits: [] }))
       case 'pass':
         await shop.pass(request.ms)
+        reportFiles()
         return nextView()
       case 'run':
+        if (request.files) sharedFiles.take(request.files)
         return run(request.script, request.manifest)
       case 'interrupt':
         return command.abort()
       case 'complete':
+        if (request.files) sharedFiles.take(request.files)
         return shop.terminal.complete(request.line)
     }
   }

@@ -99,11 +99,6 @@ export class Shop implements World {
     this.terminal.files.set(MANIFEST, text)
   }
 
-  /** Whether commands have written other files than the manifest. Those end with this cluster. */
-  get hasOtherFiles(): boolean {
-    return [...this.terminal.files.keys()].some((path) => path !== MANIFEST)
-  }
-
   /** From now on, customers come and goals count. */
   admit(): void {
     this.customers.start()

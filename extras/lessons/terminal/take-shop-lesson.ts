@@ -5,6 +5,7 @@
  */
 
 import type { Completion } from '#simulation/terminal/complete.ts'
+import { applyChanges } from '#simulation/terminal/shared-files.ts'
 import { isComplete } from '#simulation/terminal/shell/parse.ts'
 import type { Chapter } from '../engine/lesson.ts'
 import { changeRecord, readRecords } from '../engine/record-file.ts'
@@ -49,6 +50,8 @@ class ShopInTerminal {
   readonly #lesson: ShopLesson
   readonly #manifest: ManifestFile
   readonly #flow: ShopFlow
+  /** What commands have written beside the manifest. It stays when the cluster starts again. */
+  readonly #files = new Map<string, string>()
   #view: ShopView | undefined
 
   constructor(terminal: ShopTerminal, chapter: Chapter, lesson: ShopLesson) {
@@ -68,6 +71,7 @@ class ShopInTerminal {
         changeRecord: (id, change) => changeRecord(root, id, change),
         write: (text) => process.stdout.write(text),
         showObstacle: printObstacle,
+        saveFiles: (changes) => applyChanges(changes, this.#files),
       },
     )
   }
@@ -147,7 +151,7 @@ class ShopInTerminal {
       hasEnded = true
     }
     // If the cluster has stopped, the next pass says why.
-    this.#flow.run(script).then(end, end)
+    this.#flow.run(script, Object.fromEntries(this.#files)).then(end, end)
     const views: ShopView[] = []
     while (!hasEnded) {
       const view = await this.#flow.pass(PASS_MS)

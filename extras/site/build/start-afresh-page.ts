@@ -7,7 +7,7 @@ export function startAfreshPage(): FramedPage {
 <h1>Start afresh</h1>
 <p>After a rehearsal, or before somebody else uses this browser, you can remove your work and your answers.</p>
 <h2>1. Keep a copy</h2>
-<p>The download has your code, your manifests, your name, your record of what you have passed, your incidents and
+<p>The download has your code, your manifests, the files of your terminals, your name, your record of what you have passed, your incidents and
 puzzles, and the clusters that you have changed in the playground. <b>It has nothing else:</b> no earlier versions, test
 reports or bookmarks.</p>
 <p><button type="button" id="download" class="begin">Download my work</button></p>

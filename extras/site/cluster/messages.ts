@@ -3,7 +3,7 @@
 import type { Problem } from '#pages/picture/explanation.ts'
 import type { Mark, Outage, Overview } from '#pages/picture/overview.ts'
 import type { Move } from '#simulation/moves.ts'
-import type { ClusterWork } from '../saved-work/cluster-work.ts'
+import type { FileChange, SavedTexts } from '#simulation/terminal/shared-files.ts'
 
 /** The same seed and the same moves give the same cluster. */
 export interface Moment {
@@ -19,9 +19,6 @@ export interface Moment {
   /** Of the journal after these moves. */
   readonly digest?: string | undefined
 }
-
-/** What a page saves of its cluster. */
-export interface Progress extends Moment, ClusterWork {}
 
 export interface ClusterToRun {
   /** The files that somebody has written, by path. The solutions do the rest. */
@@ -41,7 +38,7 @@ export interface ClusterToRun {
   /** The path of a manifest that runs when the page first shows the cluster. */
   readonly opening?: string | undefined
   /** Played again, instead of an opening. The cluster is paused afterwards. */
-  readonly moment?: Progress | undefined
+  readonly moment?: Moment | undefined
   /** Whether time stands still at each write, for a picture to show it. */
   readonly isWatched: boolean
   /** Whether the page wants the sign `progress`. */
@@ -57,14 +54,15 @@ export type ClusterRequest =
   | { readonly do: 'play'; readonly move: Move | readonly Move[] }
   | { readonly do: 'explain'; readonly id: string }
   | { readonly do: 'moment' }
-  | { readonly do: 'run'; readonly script: string; readonly history?: readonly string[] }
+  /** With `files`, the page hears what the command writes: see `shared-files.ts`. */
+  | { readonly do: 'run'; readonly script: string; readonly history?: readonly string[]; readonly files?: SavedTexts }
   | { readonly do: 'interrupt' }
   /** The files of the terminal, for an editor beside it. */
   | { readonly do: 'write-file'; readonly path: string; readonly text: string }
   | { readonly do: 'read-file'; readonly path: string }
   /** Whether the cluster has this manifest. */
   | { readonly do: 'is-applied'; readonly text: string }
-  | { readonly do: 'complete'; readonly line: string }
+  | { readonly do: 'complete'; readonly line: string; readonly files?: SavedTexts | undefined }
   /** The answer to the sign `edit`. Without a text, the edit is cancelled. */
   | { readonly do: 'edited'; readonly text: string | undefined }
   | { readonly do: 'scenario'; readonly request: unknown }
@@ -92,9 +90,8 @@ export type ClusterSign =
   /** The cluster has no frame yet, but no code blocks its Worker. */
   | { readonly isStarting: true }
   | { readonly replayedMs: number }
-  | { readonly progress: Progress }
-  /** A page that does not save its cluster hears when the terminal gets its first own file, or loses its last. */
-  | { readonly hasUnsavedFiles: boolean }
+  | { readonly progress: Moment }
+  | { readonly fileChanges: readonly FileChange[] }
   | { readonly news: unknown }
   | { readonly output: string; readonly stream: 'stdout' | 'stderr' }
   | { readonly edit: string; readonly name: string }

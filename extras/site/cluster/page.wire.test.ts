@@ -290,8 +290,12 @@ describeWith(['chromium'], 'a page', () => {
     })
     await page.keyboard.type('81')
     expect(await page.evaluate("dispatchEvent(new Event('beforeunload', { cancelable: true }))")).toBe(false)
+    // iOS does not ask.
+    const drafts = "Object.entries(localStorage).filter(([key]) => key.includes('/kubectl-edit-')).join()"
+    expect(await page.evaluate(drafts)).toContain('targetPort: 81')
     await page.click('dialog .begin')
     await waitForText('#terminal', 'service/hello edited')
+    expect(await page.evaluate(drafts)).toBe('')
     await page.click('[data-id="services/default/hello"]')
     await expect
       .poll(async () => {

@@ -13,11 +13,12 @@ import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { isApplied } from '#simulation/terminal/kubectl/is-applied.ts'
 import type { Io } from '#simulation/terminal/program.ts'
+import { type SavedTexts, SharedFiles } from '#simulation/terminal/shared-files.ts'
 import { createTerminal, type Terminal } from '#simulation/terminal/terminal.ts'
 import { explain } from './explain.ts'
 import type { ClusterRequest, ClusterSign, ClusterToRun, Frame, Moment } from './messages.ts'
 import { Player } from './player.ts'
-import { createProgressReporter, writtenFiles } from './report-progress.ts'
+import { createProgressReporter } from './report-progress.ts'
 import { requestService } from './request-service.ts'
 import type { PageScenario } from './scenario.ts'
 import { Session } from './session.ts'
@@ -56,16 +57,20 @@ export async function serveCluster(
   let history: readonly string[] = []
   let command = new AbortController()
   let finishEdit: (text: string | undefined) => void = () => {}
-  /** The terminal's files outlive a replay. */
-  let ownFiles = () => moment?.terminalFiles ?? {}
+  let sharedFiles: SharedFiles
   const filesOfEditor = new Set<string>()
-  let report: () => void = () => {}
-  let hadUnsavedFiles = false
+  /** Whether the page saves what the latest command writes. */
+  let areFilesSaved = false
+  let reportProgress: () => void = () => {}
 
-  function reportUnsavedFiles(): void {
-    const hasUnsavedFiles = Object.keys(ownFiles()).length > 0
-    if (hasUnsavedFiles !== hadUnsavedFiles) say({ hasUnsavedFiles })
-    hadUnsavedFiles = hasUnsavedFiles
+  function reportFiles(): void {
+    const fileChanges = areFilesSaved ? sharedFiles.changes() : []
+    if (fileChanges.length > 0) say({ fileChanges })
+  }
+
+  function report(): void {
+    reportFiles()
+    reportProgress()
   }
 
   function send(frame: Frame): void {
@@ -95,10 +100,9 @@ export async function serveCluster(
         text: describeError(error),
       }
     }
-    const givenFiles = { ...byFileName(manifests, cluster.isSmall), ...manifests, ...scenario.files }
     terminal = createTerminal({
       cluster,
-      files: { ...givenFiles, ...ownFiles() },
+      files: { ...byFileName(manifests, cluster.isSmall), ...manifests, ...scenario.files },
       commands: { history: (_words, io) => printHistory(history, io), ...scenario.commands?.(cluster) },
       ...(scenario.namespace && { namespace: scenario.namespace }),
       async sleep(ms) {
@@ -113,20 +117,22 @@ export async function serveCluster(
           say({ edit, name })
         }),
     })
-    const terminalFiles = terminal.files
-    const reportProgress = createProgressReporter((progress) => say({ progress }), options.scenario !== undefined)
-    ownFiles = () => writtenFiles(terminalFiles, givenFiles, filesOfEditor)
-    report = isSaved ? () => reportProgress(session, ownFiles()) : reportUnsavedFiles
+    sharedFiles = new SharedFiles(terminal.files, (name) => !filesOfEditor.has(name))
+    const reportSession = createProgressReporter((progress) => say({ progress }), options.scenario !== undefined)
+    if (isSaved) reportProgress = () => reportSession(session)
     void player.play()
   }
 
-  function runScript(script: string): Promise<number> {
+  function runScript(script: string, savedFiles: SavedTexts | undefined): Promise<number> {
+    areFilesSaved = savedFiles !== undefined
+    if (savedFiles) sharedFiles.take(savedFiles)
     const { moves } = player.session.cluster
     let reportedMoves = moves.length
     return terminal.run(script, {
       signal: command.signal,
       write(output, stream) {
-        if (moves.length !== reportedMoves) report()
+        reportFiles()
+        if (moves.length !== reportedMoves) reportProgress()
         reportedMoves = moves.length
         say({ output, stream })
       },
@@ -170,7 +176,7 @@ export async function serveCluster(
       case 'run':
         command = new AbortController()
         history = request.history ?? []
-        return runScript(request.script).finally(() => report())
+        return runScript(request.script, request.files).finally(() => report())
       case 'write-file':
         filesOfEditor.add(request.path)
         return void terminal.files.set(request.path, request.text)
@@ -181,6 +187,7 @@ export async function serveCluster(
       case 'interrupt':
         return command.abort()
       case 'complete':
+        if (request.files) sharedFiles.take(request.files)
         return terminal.complete(request.line)
       case 'edited':
         return finishEdit(request.text)

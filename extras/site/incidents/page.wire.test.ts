@@ -110,6 +110,18 @@ describeWith(['chromium'], 'the page of an incident', () => {
     await waitForText('#terminal', 'configmap/mine')
   })
 
+  it('keeps no copy of the cluster when a file is rewritten, but the last three texts of the file', async () => {
+    await site.open('incident-3.html#seed=3')
+    await run(`for n in 1 2 3 4 5 6; do echo "$n ${'x'.repeat(40)} $n" > pods.yaml; echo "wrote $n"; done`)
+    await waitForText('#terminal', 'wrote 6')
+    expect(await textIn('#terminal')).not.toContain('previous moves')
+    await waitForText('#versions > summary', 'Earlier versions (3)')
+    await page.locator('#versions > summary').click()
+    await page.click('#versions .restore')
+    await run('cat pods.yaml')
+    await waitForText('#terminal', 'xx 5')
+  })
+
   it('applies the file of the editor in a ticket, keeps it, and tells the second half', {
     ...TWO_CHECKS,
     tags: 'not-sampled',

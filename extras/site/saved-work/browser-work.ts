@@ -11,7 +11,7 @@ export const BROWSER_WORK_FILE = 'labs/browser-work.json'
 export interface BrowserWork {
   /** By the id of a step. */
   readonly steps: Readonly<Record<string, { readonly status: StepStatus; readonly result?: unknown }>>
-  /** The files outside `labs/`: the manifests of shop lessons, the files of incidents, and the lines of puzzles. */
+  /** The files outside `labs/`: the manifests of shop lessons, the files of incidents and terminals, and the lines of puzzles. */
   readonly files: Readonly<Record<string, SavedFile>>
   /** The entries of the storage, by their keys after `kit.incident.`. */
   readonly incidents: Texts
@@ -42,6 +42,7 @@ export function describeBrowserWork({ steps, files, incidents, clusters, puzzles
   const kinds = {
     'results of steps': Object.keys(steps).length > 0,
     'manifests of shop lessons': hasFileIn('shop/'),
+    'files of terminals': hasFileIn('terminals/'),
     incidents: Object.keys(incidents).length > 0,
     'clusters of the playground': clusters.length > 0,
     puzzles: Object.keys(puzzles).length > 0 || hasFileIn('puzzles/'),

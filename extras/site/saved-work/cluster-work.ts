@@ -1,5 +1,5 @@
 /**
- * What somebody has done to a simulated cluster: their moves, and the files that they have written in its terminal.
+ * What somebody has done to a simulated cluster: their moves.
  * Only *changes* count as work. A move that waits or reads is not one, so two idle tabs have done the same.
  */
 import type { Move } from '#simulation/moves.ts'
@@ -7,6 +7,7 @@ import type { Texts } from '../course-data/lab-data.ts'
 
 export interface ClusterWork {
   readonly moves: readonly Move[]
+  /** Only the clusters of release 2.0 and before have the files of their terminal. */
   readonly terminalFiles?: Texts | undefined
 }
 

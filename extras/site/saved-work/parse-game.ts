@@ -2,7 +2,7 @@
 import { type HandIn, RULES, RULES_OF_OLD_SAVES } from '#incidents/hand-in.ts'
 import { areMoves, areTexts, type ClusterWork, isObject } from './cluster-work.ts'
 
-export interface GameMoves extends ClusterWork {
+export interface GameMoves extends Pick<ClusterWork, 'moves'> {
   /** The version of the rules under which they were made. */
   readonly rules: number
   /** The version of the kit that has played them last. */
@@ -40,8 +40,8 @@ export function parseGame(text = '{}'): { game: SavedGame; isDamaged: boolean } 
 }
 
 export function movesOf(saved: SavedGame): GameMoves {
-  const { moves, terminalFiles, kitVersion } = saved
-  return { moves, terminalFiles, rules: rulesOf(saved), kitVersion }
+  const { moves, kitVersion } = saved
+  return { moves, rules: rulesOf(saved), kitVersion }
 }
 
 export function rulesOf({ rules, moves, code }: SavedGame): number {

@@ -36,6 +36,10 @@ const RELEASED: { storage: Record<string, string>; link: string; clusterLink: st
 const RELEASE_1_6: Record<'storage' | 'tab', Record<string, string>> = JSON.parse(
   readFileSync(join(import.meta.dirname, 'released-c2d25fa0.fixture.json'), 'utf8'),
 )
+/** The storage of release 2.0, in which an incident, its earlier version and a playground have a terminal's files. */
+const WITH_TERMINAL_FILES: Record<string, string> = JSON.parse(
+  readFileSync(join(import.meta.dirname, 'terminal-files-9e49e254.fixture.json'), 'utf8'),
+)
 const SELECTOR = 'labs/03-scheduler/src/node-selector.ts'
 const FILL_STORAGE = `for (let size = 2 ** 22, n = 0; size >= 1; ) {
   try { localStorage.setItem('filler' + n++, 'x'.repeat(size)) } catch { size /= 2 }
@@ -145,6 +149,20 @@ describeWith(['chromium'], 'work in a page', () => {
     await expectText('incident-1.html', '#verdict', /^You have solved it/)
     await expectText('puzzle-6.2.html', '.cm-content', '// my lines')
     await expectText('playground.html', '#versions', 'create deployments/mine')
+  })
+
+  it("has the terminals' files that release 2.0 stored inside its clusters", async () => {
+    await store(WITH_TERMINAL_FILES)
+    for (const [name, texts] of [
+      ['incident-2.html', 'before-the-reset\nof-the-incident'],
+      ['playground.html', 'of-the-playground'],
+    ] as const) {
+      await site.open(name)
+      await page.locator('#versions > summary').click()
+      await page.click('#versions .restore')
+      await page.type('#terminal textarea', 'cat first.txt; cat notes.txt\n')
+      await editor.waitForText('#terminal', texts)
+    }
   })
 
   it('counts a step as passed by the note in a download, and says when its code has changed', async () => {

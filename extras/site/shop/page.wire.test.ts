@@ -100,15 +100,18 @@ for (const [name, tools, open] of sampledBrowsers) {
       await shop.waitForText('#manifest-pane .bar', /^shop.yaml$/)
       expect(await shop.text('#notice')).toBe('')
       expect(await tab.evaluate(MAY_LEAVE)).toBe(true)
-      await shop.command('echo notes > mine.txt')
-      await expect.poll(() => tab.evaluate(MAY_LEAVE)).toBe(false)
+      await shop.command('echo notes > mine.txt; echo "wrote $(cat mine.txt)"')
+      await shop.waitForText('.terminal:not(.busy)', 'wrote notes')
 
       await tab.click('#start-again')
       await shop.waitForText('.cm-content', 'replicas: 1')
-      expect(await tab.evaluate(MAY_LEAVE)).toBe(true)
       await tab.click('#undo')
       await shop.waitForText('.cm-content', 'replicas: 3')
       expect(await shop.text('#manifest-pane .bar')).toContain('not applied')
+      await shop.command('echo "has $(cat mine.txt)"')
+      await shop.waitForText('.terminal', 'has notes')
+      // iOS would not ask before it leaves the page, so the file must be saved by now.
+      expect(await tab.evaluate("localStorage['kit.file.terminals/lesson-shop-open/mine.txt']")).toContain('notes')
     })
 
     if (name !== 'Chromium') return

@@ -20,7 +20,7 @@ import { SILENT_SECONDS, type StartShop } from './shop-lesson.ts'
 
 const chapters = readChapters(root)
 const start: StartShop = processStarter(root, 'shop-program.ts', SILENT_SECONDS)
-const SCREEN = { write() {}, showObstacle() {} }
+const SCREEN = { write() {}, showObstacle() {}, saveFiles() {} }
 const OPEN = { id: 'shop-open', part: 1 } as const
 const BIND = "await bind(pod, 'node-1')"
 

@@ -1,5 +1,6 @@
 /** One cluster of a shop lesson, from its start until it is stopped or replaced, and what stands in the learner's way there. */
 
+import type { FileChange } from '#simulation/terminal/shared-files.ts'
 import { Connection } from '../../engine/connection.ts'
 import type { ShopRequest, ShopSign, ShopToPlay } from '../serve-shop.ts'
 import type { ShopView } from '../view.ts'
@@ -11,6 +12,8 @@ export interface ShopScreen {
   /** For the output of commands. */
   write(text: string, stream: 'stdout' | 'stderr'): void
   showObstacle(obstacle: Obstacle): void
+  /** A command has changed other files than the manifest. */
+  saveFiles(changes: readonly FileChange[]): void
 }
 
 export class RunningShop {
@@ -30,7 +33,10 @@ export class RunningShop {
   constructor(start: StartShop, shop: ShopToPlay, screen: ShopScreen) {
     this.files = shop.files
     this.#screen = screen
-    this.#connection = new Connection(start, (sign) => 'output' in sign && screen.write(sign.output, sign.stream))
+    this.#connection = new Connection(start, (sign) => {
+      if ('output' in sign) screen.write(sign.output, sign.stream)
+      if ('fileChanges' in sign) screen.saveFiles(sign.fileChanges)
+    })
     this.#opened = this.#connection.ask({ do: 'open', ...shop })
     this.rehearsed = this.#rehearse(start, shop)
   }

@@ -18,6 +18,7 @@ function createFlow(readFiles: () => ComponentFile[] = () => []): ShopFlow {
         records[id] = lessonRecordOf({ ...records[id], ...change })
       },
       write() {},
+      saveFiles() {},
       showObstacle() {},
     },
   )

@@ -3,6 +3,7 @@
  * the record. The page and the terminal draw, and set the pace of time.
  */
 import type { Sample } from '#shop/traffic.ts'
+import type { SavedTexts } from '#simulation/terminal/shared-files.ts'
 import type { Workplace } from '../../engine/lesson-file.ts'
 import { withWorkTime } from '../../engine/progress.ts'
 import { type LessonRecord, lessonRecordOf } from '../../engine/record.ts'
@@ -23,8 +24,6 @@ export interface ShopWorkplace extends ShopScreen, Pick<Workplace, 'readRecords'
   replaceManifest(text: string): void
   /** After a command, the cluster has this text of the file. */
   markApplied?(text: string): void
-  /** Tells whether the terminal has other files than the manifest, which nobody saves. */
-  noteOtherFiles?(hasOtherFiles: boolean): void
 }
 
 export class ShopFlow {
@@ -44,7 +43,6 @@ export class ShopFlow {
 
   /** Starts a new cluster. It reads the learner's files anew, so that a file that was fixed meanwhile counts. */
   open(files = this.#place.readFiles()): void {
-    this.#place.noteOtherFiles?.(false)
     this.#shop?.close()
     this.#shop = new RunningShop(this.#place.start, { ...this.#lesson, files }, this.#place)
   }
@@ -63,13 +61,16 @@ export class ShopFlow {
     return view
   }
 
-  /** Resolves with the exit code. A command ends only while time passes. */
-  async run(script: string): Promise<number> {
+  /**
+   * Resolves with the exit code. A command ends only while time passes.
+   *
+   * @param files what `saveFiles` has saved, also in earlier clusters
+   */
+  async run(script: string, files?: SavedTexts): Promise<number> {
     this.#noteWork({})
     const sent = this.#place.readManifest()
-    const end = await this.shop.ask<CommandEnd>({ do: 'run', script, manifest: sent })
+    const end = await this.shop.ask<CommandEnd>({ do: 'run', script, manifest: sent, files })
     const { exitCode, manifest, isApplied } = end
-    this.#place.noteOtherFiles?.(end.hasOtherFiles)
     if (manifest !== sent) this.#place.replaceManifest(manifest)
     if (isApplied) this.#place.markApplied?.(manifest)
     return exitCode

@@ -25,6 +25,7 @@ import {
   UNREADABLE_LINK,
 } from '../../saved-work/page/share.ts'
 import { createStorageWarning } from '../../saved-work/page/storage-notice.ts'
+import { TerminalFiles } from '../../saved-work/page/terminal-files.ts'
 import { updateWork } from '../../saved-work/page/update-work.ts'
 import type { Action, Frame, Moment } from '../messages.ts'
 import { hashOf, MOMENT, momentIn } from '../moment-link.ts'
@@ -54,11 +55,17 @@ const tour: Tour = new Tour(part('side'), {
   },
   startFresh: startFreshCluster,
 })
-const saver = new ClusterSaver((cluster) => {
+const terminalFiles = new TerminalFiles()
+const saver = new ClusterSaver(terminalFiles, (cluster) => {
   tour.leave()
   void continueCluster(cluster, 'The earlier cluster continues.')
 })
-const screen = new Screen({ side: tour, onFrame, onProgress: (progress) => saver.saveProgress(progress) })
+const screen = new Screen({
+  files: terminalFiles,
+  side: tour,
+  onFrame,
+  onProgress: (progress) => saver.saveProgress(progress),
+})
 
 function onFrame(frame: Frame): void {
   if (frame.overview) tour.showOverview(frame.overview)
@@ -180,10 +187,11 @@ async function begin(): Promise<void> {
 }
 
 async function continueCluster(saved: SavedCluster, note: string): Promise<void> {
-  const { moment, speed, hasOwnCode } = saved
+  const { speed, hasOwnCode } = saved
+  const moment = terminalFiles.takeFrom(saved.moment)
   if (hasOwnCode) await updateWork()
   size.value = moment.small ? 'small' : 'full'
-  start(hasOwnCode ? writtenTexts() : {}, saved)
+  start(hasOwnCode ? writtenTexts() : {}, { ...saved, moment })
   // A cluster that has ended says so in its own place.
   screen.ask({ do: 'pace', speed }).catch(() => {})
   screen.terminal.print(`${note}\n`, 'note')

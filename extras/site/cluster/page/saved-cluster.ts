@@ -6,13 +6,15 @@
  *   starts another cluster, in this tab or another, can lose it.
  */
 import { continues, isSameWork, parseClusterWork } from '../../saved-work/cluster-work.ts'
+import { replaceFile } from '../../saved-work/page/saved-work.ts'
 import { readFromTab, storeInTab } from '../../saved-work/page/tab-storage.ts'
+import type { TerminalFiles } from '../../saved-work/page/terminal-files.ts'
 import { listVersions } from '../../saved-work/page/version-list.ts'
 import { keepCluster, PLAYGROUND, type Version } from '../../saved-work/page/versions.ts'
-import type { Progress } from '../messages.ts'
+import type { Moment } from '../messages.ts'
 
 export interface SavedCluster {
-  readonly moment: Progress
+  readonly moment: Moment
   readonly speed: number
   readonly hasOwnCode: boolean
   /** Whether it is more than the example with which the playground opens. */
@@ -24,15 +26,19 @@ const OWN_CODE = '-with-own-code'
 
 export class ClusterSaver {
   readonly list: ReturnType<typeof listVersions>
-  #running: Omit<SavedCluster, 'moment'> & { readonly moment?: Progress } = NEW_CLUSTER
+  #running: Omit<SavedCluster, 'moment'> & { readonly moment?: Moment } = NEW_CLUSTER
   #continuesAfterReload = true
 
-  constructor(restore: (cluster: SavedCluster) => void) {
+  constructor(files: TerminalFiles, restore: (cluster: SavedCluster) => void) {
     this.list = listVersions({
-      label: 'Earlier clusters',
-      includes: (version) => version.path.startsWith(PLAYGROUND) && !this.#isRunning(version),
-      restore: ({ path, text }) =>
-        restore({ moment: JSON.parse(text), speed: 1, hasOwnCode: path.includes(OWN_CODE), isChanged: true }),
+      label: 'Earlier clusters and files',
+      includes: (version) =>
+        files.includes(version.path) || (version.path.startsWith(PLAYGROUND) && !this.#isRunning(version)),
+      restore(version) {
+        const { path, text } = version
+        if (files.includes(path)) return replaceFile(path, version, 'an earlier version')
+        restore({ moment: JSON.parse(text), speed: 1, hasOwnCode: path.includes(OWN_CODE), isChanged: true })
+      },
     })
     addEventListener('pagehide', () => this.#keep())
   }
@@ -49,7 +55,7 @@ export class ClusterSaver {
     return wasChanged
   }
 
-  saveProgress(moment: Progress): void {
+  saveProgress(moment: Moment): void {
     const { moment: previous, isChanged } = this.#running
     const hasNewWork = previous !== undefined && !isSameWork(previous, moment)
     this.#running = { ...this.#running, moment, isChanged: isChanged || hasNewWork }

@@ -6,15 +6,17 @@ import { html } from '#pages/elements.ts'
 import type { Explanation } from '#pages/picture/explanation.ts'
 import { clockTime, componentId, type Mark } from '#pages/picture/overview.ts'
 import { drawError, part, View, type ViewOptions } from '#pages/picture/page/view.ts'
-import type { Action, ClusterRequest, ClusterSign, ClusterToRun, Frame, Progress, ServiceAnswer } from '../messages.ts'
+import type { TerminalFiles } from '../../saved-work/page/terminal-files.ts'
+import type { Action, ClusterRequest, ClusterSign, ClusterToRun, Frame, Moment, ServiceAnswer } from '../messages.ts'
 import { Connection } from './connection.ts'
 import { TerminalView } from './terminal.ts'
 import { Toolbar } from './toolbar.ts'
 
 export interface ScreenOptions extends Pick<ViewOptions<Action>, 'side'> {
+  readonly files: TerminalFiles
   onFrame?(frame: Frame): void
   /** The page must save this at once, because the reader is about to see the result of their last change. */
-  onProgress?(progress: Progress): void
+  onProgress?(progress: Moment): void
   /** What the scenario tells. */
   onNews?(news: unknown): void
 }
@@ -32,11 +34,7 @@ export class Screen {
   isTouched = false
   /** Lets a page do something before and after each command of the terminal. Resolves with the exit code. */
   aroundCommand = async (_script: string, run: () => Promise<CommandResult>): Promise<number> => (await run()).exitCode
-  readonly terminal = new TerminalView(part('terminal'), <Answer>(request: ClusterRequest) =>
-    request.do === 'run'
-      ? (this.aroundCommand(request.script, () => this.#runCommand(request)) as Promise<Answer>)
-      : this.ask<Answer>(request),
-  )
+  readonly terminal: TerminalView
   readonly #toolbar = new Toolbar(this)
   readonly #options: ScreenOptions
   readonly #view: View<Action>
@@ -47,8 +45,13 @@ export class Screen {
   /** The end of what the present command has written to stderr. */
   #errors = ''
 
-  constructor(options: ScreenOptions = {}) {
+  constructor(options: ScreenOptions) {
     this.#options = options
+    const ask = <Answer>(request: ClusterRequest) =>
+      request.do === 'run'
+        ? (this.aroundCommand(request.script, () => this.#runCommand(request)) as Promise<Answer>)
+        : this.ask<Answer>(request)
+    this.terminal = new TerminalView(part('terminal'), ask, options.files)
     this.#view = new View({
       side: options.side,
       explain: (id) => this.ask<Explanation<Action>>({ do: 'explain', id }),

@@ -8,8 +8,10 @@
 
 import { html } from '#pages/elements.ts'
 import { isComplete } from '#simulation/terminal/shell/parse.ts'
+import { storageProblem } from '../../saved-work/page/storage.ts'
 import { askBeforeLosing } from '../../saved-work/page/storage-notice.ts'
 import { readFromTab, storeInTab } from '../../saved-work/page/tab-storage.ts'
+import { TerminalFiles } from '../../saved-work/page/terminal-files.ts'
 import { isTable } from '../is-table.ts'
 import type { ClusterRequest, ClusterSign } from '../messages.ts'
 
@@ -19,12 +21,15 @@ const KEPT_CHARACTERS = 200_000
 /** Each piece of output is an element, and a page with very many of them gets slow. */
 const KEPT_PIECES = 2_000
 const KEPT_COMMANDS = 200
+/** The names of the files with unfinished edits begin with this, as those of the real kubectl do. */
+const DRAFT = 'kubectl-edit-'
 /** As if somebody typed the commands of a block. Otherwise, no controller would get a turn between them. */
 export const PAUSE = 'sleep 1'
 
 export class TerminalView {
   readonly #ask: Ask
   readonly #root: HTMLElement
+  readonly #files: TerminalFiles
   readonly #output = html('div', { class: 'output', role: 'log', 'aria-label': 'Output', translate: 'no' })
   readonly #input = html('textarea', {
     rows: 1,
@@ -47,13 +52,13 @@ export class TerminalView {
   #last: Promise<unknown> = Promise.resolve()
   /** The commands of the block that is being run. */
   #block: readonly string[] | undefined
-  #hasUnsavedFiles = false
   /** The open editor of `kubectl edit` has changes. */
   #hasDraft = false
 
-  constructor(root: HTMLElement, ask: Ask) {
+  constructor(root: HTMLElement, ask: Ask, files = new TerminalFiles()) {
     this.#ask = ask
     this.#root = root
+    this.#files = files
     const stop = html('button', { type: 'button', class: 'interrupt' }, 'Interrupt (Ctrl-C)')
     root.classList.add('terminal')
     root.replaceChildren(this.#output, html('div', { class: 'prompt' }, this.#input, stop))
@@ -62,9 +67,11 @@ export class TerminalView {
       'click',
       () => getSelection()?.isCollapsed !== false && this.#input.focus({ preventScroll: true }),
     )
-    askBeforeLosing(() => this.#hasUnsavedFiles || this.#hasDraft)
+    askBeforeLosing(() => this.#hasDraft || (storageProblem() !== undefined && Object.keys(files.read()).length > 0))
     this.#input.addEventListener('input', () => this.#fit())
     this.#input.addEventListener('keydown', (event) => this.#onKey(event) && event.preventDefault())
+    for (const name of Object.keys(files.read()).filter((each) => each.startsWith(DRAFT)))
+      this.print(`An unfinished "kubectl edit" is kept in the file ${name}. "rm ${name}" removes it.\n`, 'note')
   }
 
   /** As if it was typed. It interrupts a command that still runs. Resolves with the exit code. */
@@ -118,7 +125,7 @@ export class TerminalView {
 
   onSign(sign: ClusterSign): void {
     if ('output' in sign) this.print(sign.output, sign.stream)
-    if ('hasUnsavedFiles' in sign) this.#hasUnsavedFiles = sign.hasUnsavedFiles
+    if ('fileChanges' in sign) this.#files.save(sign.fileChanges)
     if ('edit' in sign) this.#edit(sign.edit, sign.name)
   }
 
@@ -132,7 +139,7 @@ export class TerminalView {
       this.print(`${script.trimEnd()}\n`, 'command')
       this.#root.classList.add('busy')
       try {
-        return await this.#ask<number>({ do: 'run', script: sent, history: this.#history })
+        return await this.#ask<number>({ do: 'run', script: sent, history: this.#history, files: this.#files.read() })
       } catch (error) {
         this.print(`${(error as Error).message}\n`, 'stderr')
         return 1
@@ -190,7 +197,13 @@ export class TerminalView {
     const { value, selectionStart } = this.#input
     const start = value.slice(0, selectionStart).lastIndexOf('\n') + 1
     const line = value.slice(start, selectionStart)
-    const { from, candidates } = await this.#ask<{ from: number; candidates: string[] }>({ do: 'complete', line })
+    // A command that runs may have written files of which the page has not heard yet.
+    const files = this.#root.matches('.busy') ? undefined : this.#files.read()
+    const { from, candidates } = await this.#ask<{ from: number; candidates: string[] }>({
+      do: 'complete',
+      line,
+      files,
+    })
     let [common] = candidates
     if (common === undefined || this.#input.value !== value) return
     for (const candidate of candidates) while (!candidate.startsWith(common)) common = common.slice(0, -1)
@@ -217,7 +230,7 @@ export class TerminalView {
     this.#root.scrollTop = this.#root.scrollHeight
   }
 
-  /** The editor of `kubectl edit`. */
+  /** The editor of `kubectl edit`. Its text is also in a file until it closes, because iOS ends a page without a question. */
   #edit(text: string, name: string): void {
     const area = html(
       'textarea',
@@ -227,14 +240,17 @@ export class TerminalView {
     const buttons = [html('button', { value: 'save', class: 'begin' }, 'Save'), html('button', {}, 'Cancel')]
     const form = html('form', { method: 'dialog' }, html('h2', {}, `Edit ${name}`), area, html('p', {}, ...buttons))
     const dialog = html('dialog', { class: 'edit', 'aria-label': `Edit ${name}` }, form) as HTMLDialogElement
+    const draft = `${DRAFT}${Date.now().toString(36)}.yaml`
     area.addEventListener('input', () => {
       this.#hasDraft = area.value !== text
+      this.#files.saveDraft(draft, this.#hasDraft ? area.value : undefined)
     })
     dialog.addEventListener('cancel', (event) => {
       if (this.#hasDraft && !confirm(`Discard your changes to ${name}?`)) event.preventDefault()
     })
     dialog.addEventListener('close', () => {
       this.#hasDraft = false
+      this.#files.saveDraft(draft, undefined)
       dialog.remove()
       this.#ask({ do: 'edited', text: dialog.returnValue === 'save' ? area.value : undefined }).catch(() => {})
     })

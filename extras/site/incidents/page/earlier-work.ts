@@ -2,7 +2,7 @@
 
 import { html } from '#pages/elements.ts'
 import { highlighted } from '../../code/page/code-view.ts'
-import { begunSeeds, folderOf, type Game } from '../../saved-work/page/saved-game.ts'
+import { begunSeeds, folderOf, type Game, terminalFilesOf } from '../../saved-work/page/saved-game.ts'
 import { replaceFile } from '../../saved-work/page/saved-work.ts'
 import { createStorageWarning } from '../../saved-work/page/storage-notice.ts'
 import { listVersions } from '../../saved-work/page/version-list.ts'
@@ -15,7 +15,8 @@ export function earlierWork(game: Game, running: RunningGame): HTMLElement[] {
     includes: ({ path }) => path.startsWith(folderOf(game)),
     restore(version) {
       if (!isCluster(version)) return replaceFile(version.path, version, 'an earlier version')
-      running.replace(movesOf(parseGame(version.text).game), 'The earlier cluster continues.')
+      const earlier = terminalFilesOf(game).takeFrom(parseGame(version.text).game)
+      running.replace(movesOf(earlier), 'The earlier cluster continues.')
     },
     drawCode: highlighted,
   })

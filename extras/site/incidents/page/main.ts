@@ -24,6 +24,7 @@ import {
   readGame,
   rememberSeed,
   saveGame,
+  terminalFilesOf,
 } from '../../saved-work/page/saved-game.ts'
 import { ShownVerdict, withStaleNote } from '../../saved-work/page/shown-verdict.ts'
 import { storageProblem } from '../../saved-work/page/storage.ts'
@@ -56,6 +57,7 @@ const game = { incident, seed }
 const saved = () => readGame(game)
 const markdown = new MarkdownIt()
 const screen = new Screen({
+  files: terminalFilesOf(game),
   onNews: (news) => act(news as IncidentNews),
   onFrame,
   onProgress: (progress) => running.saveProgress(progress, kitVersion),
@@ -108,14 +110,14 @@ function codeToRun(): Record<string, string> {
 }
 
 function startCluster(played: GameMoves): void {
-  const { moves, terminalFiles, rules } = played
+  const { moves, rules } = played
   // With a component's bug, time alone changes nothing that counts.
-  const isReplayed = kind === 'component' ? hasWork(played) : moves.length > 0 || hasWork(played)
+  const isReplayed = kind === 'component' ? hasWork(played) : moves.length > 0
   const files = Object.entries(codeToRun()).map(([path, text]) => [`labs/${path.replace('/', '/src/')}`, text])
   screen.start({
     seed,
     files: Object.fromEntries(files),
-    moment: isReplayed ? { seed, moves, terminalFiles } : undefined,
+    moment: isReplayed ? { seed, moves } : undefined,
     scenario: { chunk: 'incidents', module: SCENARIO, input: { incident, seed, rules } },
   })
   if (isReplayed && played.kitVersion !== kitVersion) screen.terminal.print(`${SAVED_BY_OTHER_VERSION}\n`, 'note')

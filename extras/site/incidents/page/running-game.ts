@@ -62,9 +62,9 @@ export class RunningGame {
     this.start()
   }
 
-  saveProgress({ moves, terminalFiles }: ClusterWork, kitVersion: string | undefined): void {
+  saveProgress({ moves }: ClusterWork, kitVersion: string | undefined): void {
     const before = this.played
-    const now = { moves, terminalFiles, rules: before.rules, kitVersion }
+    const now = { moves, rules: before.rules, kitVersion }
     // A tab in which only time has passed must not take back what another one has done.
     if (isSameWork(before, now) && !isSameWork(before, this.#saved())) return
     this.#played = now

@@ -5,8 +5,9 @@
 import type { Texts } from '../../course-data/lab-data.ts'
 import { continues, hasWork } from '../cluster-work.ts'
 import { type GameMoves, movesOf, parseGame, rulesOf, type SavedGame } from '../parse-game.ts'
-import { allFiles, replaceFile } from './saved-work.ts'
+import { allFiles, replaceFile, textsIn } from './saved-work.ts'
 import { keysWith, read, write } from './storage.ts'
+import { TerminalFiles } from './terminal-files.ts'
 import { allVersions, keepCluster } from './versions.ts'
 
 export interface Game {
@@ -23,6 +24,7 @@ export const folderOf = ({ incident, seed }: Game) => `incidents/${incident}/${s
 export const manifestOf = (game: Game) => `${folderOf(game)}shop.yaml`
 /** A path such as `03-scheduler/cache.ts` follows. */
 export const codeFolderOf = (game: Game) => `${folderOf(game)}code/`
+export const terminalFilesOf = (game: Game) => new TerminalFiles(`${folderOf(game)}terminal/`)
 
 export function isIncidentSolved(incident: string): boolean {
   return read(keyOf(incident, 'solved')) !== undefined
@@ -56,7 +58,8 @@ export function openGame(game: Game): boolean {
   const text = read(key)
   const { game: saved, isDamaged } = parseGame(text)
   if (isDamaged) write(`${key}.damaged-${Date.now()}`, text)
-  if (isDamaged || saved.code || saved.manifest !== undefined) write(key, JSON.stringify(takeFiles(game, saved)))
+  const hasFiles = saved.code || saved.terminalFiles || saved.manifest !== undefined
+  if (isDamaged || hasFiles) write(key, JSON.stringify(takeFiles(game, saved)))
   return isDamaged
 }
 
@@ -66,9 +69,7 @@ export function readGame({ incident, seed }: Game): SavedGame {
 
 /** Returns the files of the components that the player has changed, by paths such as `03-scheduler/cache.ts`. */
 export function readCode(game: Game): Texts {
-  const folder = codeFolderOf(game)
-  const files = Object.entries(allFiles()).filter(([path]) => path.startsWith(folder))
-  return Object.fromEntries(files.map(([path, { text }]) => [path.slice(folder.length), text]))
+  return textsIn(codeFolderOf(game))
 }
 
 export function saveGame(game: Game, changes: Partial<Pick<SavedGame, 'hints' | 'solved'>>): void {
@@ -77,11 +78,11 @@ export function saveGame(game: Game, changes: Partial<Pick<SavedGame, 'hints' | 
 }
 
 /** Returns whether the saved moves have become an earlier version, because the new ones do not continue them. */
-export function saveMoves(game: Game, { moves, terminalFiles, rules, kitVersion }: GameMoves): boolean {
-  const saved = readGame(game)
-  const isReplaced = !continues({ moves, terminalFiles }, saved)
-  if (isReplaced) keepCluster(`${folderOf(game)}cluster`, movesOf(saved))
-  changeGame(game, { moves, terminalFiles, rules, kitVersion })
+export function saveMoves(game: Game, { moves, rules, kitVersion }: GameMoves): boolean {
+  const saved = movesOf(readGame(game))
+  const isReplaced = !continues({ moves }, saved)
+  if (isReplaced) keepCluster(`${folderOf(game)}cluster`, saved)
+  changeGame(game, { moves, rules, kitVersion })
   return isReplaced
 }
 
@@ -109,9 +110,9 @@ function importGame(game: Game, stored: SavedGame): void {
   saveGame(game, { hints: Math.max(own.hints, incoming.hints), ...(solved && { solved }) })
 }
 
-/** Up to release 1.6, a game had the player's files in it. This saves them as files, and returns the rest. */
+/** Up to release 2.0, a game had the player's files in it. This saves them as files, and returns the rest. */
 function takeFiles(game: Game, saved: SavedGame): SavedGame {
-  const { code = {}, manifest, ...rest } = saved
+  const { code = {}, manifest, ...rest } = terminalFilesOf(game).takeFrom(saved)
   const files = Object.entries(code).map(([path, text]) => [codeFolderOf(game) + path, text] as const)
   if (manifest) files.push([manifestOf(game), manifest])
   for (const [path, text] of files) replaceFile(path, { text, stub: '' }, 'an opened file')

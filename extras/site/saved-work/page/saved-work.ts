@@ -1,7 +1,7 @@
 /**
  * What somebody has written in any editor of these pages, kept in the browser. Only small edits overwrite a file: all
  * else leaves an earlier version. Paths that begin with `labs/` are those of the kit's folder. The others begin with
- * `shop/`, `incidents/` or `puzzles/`.
+ * `shop/`, `incidents/`, `puzzles/` or `terminals/`.
  *
  * A file is kept with the stub from which it began, so that a later version of the site can migrate it. The keys
  * `kit.file.<path>` are released data.
@@ -12,7 +12,7 @@ import type { SavedFile, Texts } from '../../course-data/lab-data.ts'
 import { containsText, followEdit } from '../typed-over.ts'
 import { stepPassedWith } from './saved-results.ts'
 import { isQueued, keysWith, onStorageChange, read, write } from './storage.ts'
-import { keepTypedOver, keepVersion, parseSavedFile, remainsOf } from './versions.ts'
+import { keepOverwritten, keepTypedOver, keepVersion, parseSavedFile, remainsOf } from './versions.ts'
 
 const FILE = 'kit.file.'
 /** The checksum of the text of which its owner has a copy on a disk. */
@@ -69,6 +69,24 @@ export function replaceFile(path: string, file: SavedFile | undefined, replacedB
   saveFile(path, file)
 }
 
+/**
+ * For a file of a terminal. As in an editor, only a large deletion leaves a version.
+ *
+ * @param text undefined removes the file
+ */
+export function overwriteFile(path: string, text: string | undefined): void {
+  const previous = readFile(path)?.text ?? ''
+  const { kept } = followEdit({ previous, text: text ?? '', longest: previous, stub: '' })
+  if (kept) keepOverwritten(path, { text: kept, stub: '' })
+  saveFile(path, text === undefined ? undefined : { text, stub: '' })
+}
+
+/** By the rest of their paths. */
+export function textsIn(folder: string): Texts {
+  const files = Object.entries(allFiles()).filter(([path]) => path.startsWith(folder))
+  return Object.fromEntries(files.map(([path, { text }]) => [path.slice(folder.length), text]))
+}
+
 /** By path from the repository's root. */
 export function allFiles(): Record<string, SavedFile> {
   const files = savedPaths().map((path) => [path, readFile(path)])
@@ -112,7 +130,8 @@ function savedPaths(): string[] {
     .sort()
 }
 
-function saveFile(path: string, file: SavedFile | undefined): void {
+/** Keeps no earlier version, unless the entry is damaged. */
+export function saveFile(path: string, file: SavedFile | undefined): void {
   const entry = read(FILE + path)
   if (entry && !parseSavedFile(entry)) keepVersion(path, remainsOf(entry), 'the stub, because it was damaged')
   // An empty stub is an unknown one, so an empty text is stored like any other.

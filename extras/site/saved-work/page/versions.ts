@@ -3,7 +3,7 @@
  *
  * - Each has a key of its own, so tabs cannot overwrite each other's.
  * - It stays until its owner deletes it, with two exceptions: a cluster gives way to one that continues it, and only
- *   the newest texts that their owner has typed over are kept.
+ *   the newest texts that their owner has typed over, or has overwritten with a command, are kept.
  */
 import type { SavedFile } from '../../course-data/lab-data.ts'
 import { type ClusterWork, continues, hasWork, parseClusterWork } from '../cluster-work.ts'
@@ -26,6 +26,9 @@ export const PLAYGROUND = 'playground/'
 const VERSION = 'kit.version.'
 const TYPING = 'your typing'
 const MAX_TYPED_OVER = 50
+const COMMAND = 'a command'
+/** A loop can write a long file many times. */
+const MAX_OVERWRITTEN = { ofFile: 3, ofAll: 15 }
 
 /** A version never changes, and the lists ask for all of them after each key. */
 const parsed = new Map<string, Version>()
@@ -41,7 +44,8 @@ export function allVersions(): Version[] {
 /** Does nothing for a stub, or for a text that is kept already. */
 export function keepVersion(path: string, { text, stub }: SavedFile, replacedBy: string): void {
   if (text === stub || allVersions().some((each) => each.path === path && each.text === text)) return
-  const replacedAt = Date.now()
+  // Versions of the same millisecond must keep their order.
+  const replacedAt = Math.max(Date.now(), (allVersions()[0]?.replacedAt ?? 0) + 1)
   const key = `${VERSION}${replacedAt}.${crypto.getRandomValues(new Uint32Array(1))[0]}`
   write(key, JSON.stringify({ path, text, stub, replacedBy, replacedAt }))
 }
@@ -50,8 +54,14 @@ export function keepVersion(path: string, { text, stub }: SavedFile, replacedBy:
 export function keepTypedOver(path: string, file: SavedFile): void {
   if (allVersions().some((each) => each.path === path && containsText(each.text, file.text))) return
   keepVersion(path, file, TYPING)
-  const typedOver = allVersions().filter(({ replacedBy }) => replacedBy === TYPING)
-  for (const { key } of typedOver.slice(MAX_TYPED_OVER)) write(key, undefined)
+  keepNewest(MAX_TYPED_OVER, ({ replacedBy }) => replacedBy === TYPING)
+}
+
+/** Keeps the text of a terminal's file before a command overwrites or removes it. */
+export function keepOverwritten(path: string, file: SavedFile): void {
+  keepVersion(path, file, COMMAND)
+  keepNewest(MAX_OVERWRITTEN.ofFile, (each) => each.replacedBy === COMMAND && each.path === path)
+  keepNewest(MAX_OVERWRITTEN.ofAll, ({ replacedBy }) => replacedBy === COMMAND)
 }
 
 /**
@@ -91,6 +101,10 @@ export function parseSavedFile(entry: string): SavedFile | undefined {
 /** The text of an entry that is cut off, or else the entry as it is. */
 export function remainsOf(entry: string): SavedFile {
   return parseSavedFile(`${entry}"}`) ?? { text: entry, stub: '' }
+}
+
+function keepNewest(count: number, isAmong: (version: Version) => boolean): void {
+  for (const { key } of allVersions().filter(isAmong).slice(count)) write(key, undefined)
 }
 
 function parseVersion(key: string, entry: string): Version {

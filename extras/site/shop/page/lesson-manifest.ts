@@ -6,6 +6,7 @@ import { createVersionList } from '../../code/page/version-list.ts'
 import { readFile, replaceFile } from '../../saved-work/page/saved-work.ts'
 import { createSavedMark, createStorageNotice } from '../../saved-work/page/storage-notice.ts'
 import { readFromTab, storeInTab } from '../../saved-work/page/tab-storage.ts'
+import { TerminalFiles } from '../../saved-work/page/terminal-files.ts'
 import { prepareUndo } from '../../saved-work/page/undo.ts'
 import { type Say, transferTools } from '../../saved-work/page/work-tools.ts'
 import type { ShopData } from '../shop-page.ts'
@@ -34,14 +35,14 @@ export function resetManifest({ path }: ManifestFile, say: Say): void {
 }
 
 export function savingTools({ path }: ManifestFile, say: Say): HTMLElement[] {
-  const isManifest = (each: string) => each === path
+  const isEditedHere = (each: string) => each === path || new TerminalFiles().includes(each)
   const work = html(
     'div',
     { id: 'work', hidden: '' },
-    createVersionList(() => say('The earlier version is restored.'), isManifest),
+    createVersionList(() => say('The earlier version is restored.'), isEditedHere),
     html('p', { class: 'tools' }, ...transferTools([SHOP_MANIFEST], say)),
     createStorageNotice(),
   )
-  const saved = createSavedMark(() => work.toggleAttribute('hidden'), isManifest)
+  const saved = createSavedMark(() => work.toggleAttribute('hidden'), isEditedHere)
   return [work, html('div', { class: 'status-bar' }, saved)]
 }

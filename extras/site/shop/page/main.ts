@@ -51,7 +51,7 @@ const flow = new ShopFlow(
     readManifest: editor.text,
     replaceManifest: editor.replace,
     markApplied: editor.markApplied,
-    noteOtherFiles: (hasUnsavedFiles) => terminal.onSign({ hasUnsavedFiles }),
+    saveFiles: (fileChanges) => terminal.onSign({ fileChanges }),
     readRecords,
     changeRecord,
     write: (text, stream) => terminal.print(text, stream),
@@ -134,5 +134,5 @@ async function answerTerminal<Answer>(request: ClusterRequest): Promise<Answer> 
   await opened
   if (request.do === 'complete' || request.do === 'interrupt') return flow.shop.ask(request)
   if (request.do !== 'run') throw new Error('This terminal cannot do that.')
-  return (await flow.run(request.script)) as Answer
+  return (await flow.run(request.script, request.files)) as Answer
 }
