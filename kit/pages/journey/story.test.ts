@@ -151,6 +151,27 @@ describe('the journey of a pod', () => {
     expect(story.summary).toBe('From the first request to the last rule it took 59 ms.')
   })
 
+  it('has the request for a Service that came when the pod was ready, and says how soon that was', () => {
+    const service = '55555555-2222-4333-8444-555555555555'
+    const slice = {
+      'etcd.key': '/registry/endpointslices/default/web-a',
+      'owner.uid': service,
+      'endpoints.ready': [POD],
+    }
+    const late = storyOf(
+      POD,
+      record([
+        steps[1]!,
+        request('kubelet', '/status', POD, { 'etcd.key': KEY, 'pod.ready': true }),
+        muchLater,
+        request('kubectl', '/services', service, { 'etcd.key': '/registry/services/specs/default/web' }, true),
+        request('kube-controller-manager', '/endpointslices', OWNER, slice, true),
+      ]),
+    )
+    expect(late.steps.at(-2)?.title).toBe('kubectl creates the Service web')
+    expect(late.summary).toMatch(/^The pod was ready after \d+ ms\. The pod became an endpoint after 85\.\d+ s\./)
+  })
+
   it('is not told of a pod that was never seen', () => {
     expect(recording.uidAt('/registry/pods/default/web')).toBe(undefined)
     expect(() => storyOf('33333333-2222-4333-8444-555555555555', recording)).toThrow('Nothing was recorded')

@@ -52,20 +52,27 @@ export function storyOf(uid: string, recording: Recording): Story {
     ...creation(spans, recording),
     ...scheduling(spans, recording),
     ...kubelet(spans),
+    ...lateService(uid, spans, recording),
     ...service(uid, spans, recording),
   ].sort((a, b) => Number(a.startNs - b.startNs))
   const [first] = steps
   if (!first) throw new Error('Nothing was recorded about this pod. It is probably older than the recording.')
   const endNs = steps.reduce((last, step) => (step.endNs > last ? step.endNs : last), first.endNs)
   const node = bindingIn(spans)?.transaction.attributes['pod.node'] as string | undefined
-  const summary = summaryOf(steps, duration(endNs - first.startNs), node, writesIn(spans).at(-1))
+  const summary = summaryOf(steps, endNs, node, writesIn(spans).at(-1))
   return { steps, components: recording.components().sort(), node, summary, startNs: first.startNs, endNs }
 }
 
-function summaryOf(steps: readonly Step[], total: string, node: string | undefined, last: Write | undefined): string {
+function summaryOf(steps: readonly Step[], endNs: bigint, node: string | undefined, last: Write | undefined): string {
   const has = (label: string) => steps.some((each) => each.label === label)
-  if (has('rules')) return `From the first request to the last rule it took ${total}.`
-  if (has('endpoint')) return `The pod became an endpoint after ${total}. No kube-proxy has written rules for it.`
+  const after = (ns: bigint) => duration(ns - steps[0]!.startNs)
+  const total = after(endNs)
+  // The total may be mostly the wait for a Service that came later.
+  const ready = steps.find(({ label }) => label === 'ready')
+  const whenReady = ready ? `The pod was ready after ${after(ready.endNs)}. ` : ''
+  if (has('rules')) return `${whenReady}From the first request to the last rule it took ${total}.`
+  if (has('endpoint'))
+    return `${whenReady}The pod became an endpoint after ${total}. No kube-proxy has written rules for it.`
   if (has('ready'))
     return `The pod was ready ${total} after the first request. No Service leads to it, so it has no rules.`
   const { 'pod.phase': phase, 'object.deleted': isDeleted } = last?.transaction.attributes ?? {}
@@ -78,6 +85,13 @@ function summaryOf(steps: readonly Step[], total: string, node: string | undefin
 
 const bindingIn = (spans: readonly TraceSpan[]) =>
   findWrite(spans, ({ request }) => String(request.attributes.path).endsWith('/binding'))
+
+const readinessIn = (spans: readonly TraceSpan[]) =>
+  findWrite(spans, ({ transaction }) => transaction.attributes['pod.ready'] === true)
+
+/** The first write of an EndpointSlice in which the pod is ready. */
+const firstSliceOf = (uid: string, recording: Recording) =>
+  recording.spansNaming(uid).find(({ attributes }) => 'endpoints.ready' in attributes)
 
 /** A Deployment creates a ReplicaSet, which creates the pod: the story begins with the request for the Deployment. */
 function causes(spans: readonly TraceSpan[], recording: Recording): Step[] {
@@ -177,7 +191,7 @@ const RUNTIME_CALLS: Readonly<Record<string, string>> = {
 }
 
 function kubelet(spans: readonly TraceSpan[]): Step[] {
-  const ready = findWrite(spans, ({ transaction }) => transaction.attributes['pod.ready'] === true)
+  const ready = readinessIn(spans)
   // Later calls, such as those of a restart, belong to another story.
   const calls = spans.filter(
     ({ name, startNs }) => name in RUNTIME_CALLS && (!ready || startNs < ready.transaction.startNs),
@@ -196,9 +210,17 @@ function kubelet(spans: readonly TraceSpan[]): Step[] {
   ]
 }
 
+/** The request for the pod's Service, if the pod was ready before and has waited for it. */
+function lateService(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {
+  const serviceUid = firstSliceOf(uid, recording)?.attributes['owner.uid']
+  const ofService = typeof serviceUid === 'string' ? recording.spansOf(serviceUid) : []
+  const created = findWrite(ofService, createsIt)
+  const ready = readinessIn(spans)
+  return created && ready && created.request.startNs > ready.request.startNs ? [requestStep(created, ofService)] : []
+}
+
 function service(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {
-  const ofSlices = recording.spansNaming(uid).filter(({ attributes }) => 'endpoints.ready' in attributes)
-  const [slice] = ofSlices
+  const slice = firstSliceOf(uid, recording)
   // A pod that was not ready for a while gets its rules again.
   const ofRules = spans.filter(({ name }) => name === 'write rules')
   const rules = ofRules.filter(

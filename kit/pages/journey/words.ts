@@ -8,11 +8,12 @@ const KINDS: Readonly<Record<string, string>> = {
   daemonsets: 'DaemonSet',
   jobs: 'Job',
   cronjobs: 'CronJob',
+  services: 'Service',
 }
 
 /** "/registry/deployments/default/web" is "the Deployment web". */
 export function objectAt(key: string): string {
-  const [resource = '', , name = ''] = key.split('/').slice(-3)
+  const [resource = '', , name = ''] = key.replace('/services/specs/', '/services/').split('/').slice(-3)
   return `the ${KINDS[resource] ?? resource} ${name}`
 }
 
