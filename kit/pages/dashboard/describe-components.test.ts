@@ -58,6 +58,12 @@ it('a component is healthy if it does its work, not only if its process runs', (
   expect(describeComponents(seen).filter(({ isLeader }) => isLeader)).toHaveLength(2)
 })
 
+it('does not call a member down that only has no leader', () => {
+  const report = { ...seen.members.get('etcd-1')!, role: 'candidate', hasLeader: false }
+  const [member] = describeComponents({ ...seen, members: new Map([['etcd-1', report]]) })
+  expect(member).toMatchObject({ state: 'running', health: 'unhealthy', says: 'candidate, term 3, has no leader' })
+})
+
 it('does not take the reports of a dead process for those of its successor', () => {
   const names = ['etcd-1', 'kube-apiserver', 'kube-scheduler', 'kubelet-node-1']
   const startedAt = (startedMs: number) =>

@@ -36,7 +36,7 @@ export interface Observations {
   readonly nowMs: number
 }
 
-type Report = Pick<ComponentView, 'health' | 'says' | 'raft'> & { readonly isLeader?: boolean }
+type Report = Pick<ComponentView, 'health' | 'says' | 'raft' | 'state'> & { readonly isLeader?: boolean }
 
 const WITH_LEASE: readonly Program[] = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager']
 
@@ -98,7 +98,9 @@ function reportOfMember(member: MemberReport | undefined): Report {
   const isLeader = role === 'leader'
   const says = `${role}, term ${term}`
   if (cut !== 'none') return { health: 'unhealthy', says: `${says}, cut off`, isLeader, raft: member }
-  if (!hasLeader) return { health: 'unhealthy', says: `${says}, has no leader`, isLeader, raft: member }
+  // A member without a leader is not down: it runs, and can vote.
+  if (!hasLeader)
+    return { health: 'unhealthy', state: 'running', says: `${says}, has no leader`, isLeader, raft: member }
   return { health: 'healthy', says, isLeader, raft: member }
 }
 

@@ -16,7 +16,7 @@ const running = (name: string, more: Partial<ComponentView> = {}): ComponentView
   }
 }
 const stopped = (name: string) => running(name, { state: 'down', says: 'stopped' })
-const withoutLeader = (name: string) => running(name, { state: 'down', says: 'has no leader', isLeader: false })
+const withoutLeader = (name: string) => running(name, { health: 'unhealthy', says: 'has no leader', isLeader: false })
 const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3']
 
 function follow() {
@@ -31,13 +31,26 @@ it("names the loss of etcd's majority once, and says how long it lasted", () => 
   expect(newsAt(0, healthy)).toEqual([])
   expect(newsAt(5, [stopped('etcd-1'), ...healthy.slice(1)])).toEqual(['etcd-1 is down: stopped'])
   const minority = [stopped('etcd-1'), stopped('etcd-2'), withoutLeader('etcd-3')]
-  expect(newsAt(10, minority).at(-1)).toMatch(/^etcd has no majority: 1 of 3 members answers/)
+  expect(newsAt(10, minority)).toEqual([
+    'etcd-2 is down: stopped',
+    expect.stringContaining('it needs 2 of its 3 members, but etcd-1 is down and etcd-2 is down.'),
+  ])
   expect(newsAt(11, minority)).toEqual([])
   expect(newsAt(70, healthy).at(-1)).toBe('etcd has a majority again, after 60 seconds')
 })
 
 it('does not take an election for the loss of the majority', () => {
   expect(follow()(0, MEMBERS.map(withoutLeader)).join()).not.toContain('majority')
+})
+
+it('names each new leader of etcd once, although the one that is cut off still calls itself the leader', () => {
+  const member = (name: string, role: string, term: number, cut: 'none' | 'network' = 'none') =>
+    running(name, { raft: { role, term, cut, hasLeader: true, lastIndex: 1, commitIndex: 1 } })
+  const newsAt = follow()
+  expect(newsAt(0, [member('etcd-1', 'leader', 1), member('etcd-2', 'follower', 1), running('etcd-3')])).toEqual([])
+  const later = [member('etcd-1', 'leader', 1, 'network'), member('etcd-2', 'leader', 2), running('etcd-3')]
+  expect(newsAt(1, later)).toEqual(['etcd-1 is cut off from the other members', 'etcd-2 leads, in term 2'])
+  expect(newsAt(2, later)).toEqual([])
 })
 
 it('notices a restart between two looks', () => {

@@ -1,9 +1,9 @@
 /**
  * The times in which a component was down, or etcd had no majority. A cluster writes no Events about these, and without
  * etcd it cannot write any. So the dashboard makes a mark of its own when an outage begins, and when it ends.
- * A stopped cluster gets one pair of marks, and not a pair for each component.
+ * Each election in etcd gets a mark, too. A stopped cluster gets one pair of marks, and not a pair for each component.
  */
-import { counted } from '#kit/counted.ts'
+import { counted, listed } from '#kit/counted.ts'
 import { CLUSTER, componentId, componentTitle, type Outage, withOutage } from '../picture/overview.ts'
 import type { ComponentView } from './cluster-view.ts'
 import type { OwnMark } from './follow-events.ts'
@@ -27,6 +27,8 @@ export function followOutages() {
   let outages: readonly Outage[] = []
   /** The last time that the first look has used. */
   let firstLookMs: number | undefined
+  /** The latest term of etcd in which a leader was seen. */
+  let ledTerm = 0
   const knownRestarts = new Map<string, number>()
   /** These outages began with a mark, so they also end with one. */
   const announced = new Set<string>()
@@ -40,6 +42,18 @@ export function followOutages() {
     if (hasRestarted) return { name, trouble: `${titleOf(name)} is down: its process has ended` }
     if (raft && raft.cut !== 'none') return { name, trouble: `${titleOf(name)} is cut off from the other members` }
     return { name, trouble: state === 'down' ? `${titleOf(name)} is down: ${says}` : undefined }
+  }
+
+  /** A leader that is cut off still calls itself the leader, but of an earlier term. */
+  function electionIn(components: readonly ComponentView[], atMs: number): OwnMark[] {
+    const leaders = components.filter(({ raft }) => raft?.role === 'leader' && raft.term > ledTerm)
+    const leader = leaders.sort((a, b) => a.raft!.term - b.raft!.term).at(-1)
+    if (!leader) return []
+    const { name, raft } = leader
+    ledTerm = raft!.term
+    if (firstLookMs === undefined) return []
+    const sentence = `${name} leads, in term ${ledTerm}`
+    return [{ by: name, about: componentId(name), atMs, kind: 'event', label: 'Elected', sentence }]
   }
 
   function sentenceAtEnd({ component, fromMs }: Outage, nowMs: number): string {
@@ -72,6 +86,9 @@ export function followOutages() {
       }
       outages = withOutage(outages, name, trouble !== undefined, atMs)
     }
+    // The next start may have other data, and so an earlier term.
+    if (isStopped) ledTerm = 0
+    marks.push(...electionIn(components, nowMs + marks.length))
     firstLookMs ??= nowMs + marks.length
     return { outages, marks }
   }
@@ -81,12 +98,14 @@ export function followOutages() {
 function healthOfEtcd(components: readonly ComponentView[]): Health[] {
   const members = components.filter(({ program }) => program === 'etcd')
   if (members.length === 0) return []
-  // A member that says that it has no leader can still vote.
-  const connected = members.filter(({ raft }) => (raft?.cut ?? 'none') === 'none')
-  const answering = connected.filter(({ state, isLeader }) => state === 'running' || isLeader === false).length
-  if (answering > members.length / 2) return [{ name: ETCD, trouble: undefined }]
-  const count = `${answering} of ${counted(members.length, 'member')} ${answering === 1 ? 'answers' : 'answer'}${connected.length < members.length ? ' the others' : ''}`
-  return [{ name: ETCD, trouble: `etcd has no majority: ${count}. Nothing can be stored, but pods keep running` }]
+  const isCut = ({ raft }: ComponentView) => (raft?.cut ?? 'none') !== 'none'
+  const missing = members.filter((member) => member.state !== 'running' || isCut(member))
+  const needed = Math.floor(members.length / 2) + 1
+  if (members.length - missing.length >= needed) return [{ name: ETCD, trouble: undefined }]
+  const why = listed(missing.map((member) => `${member.name} is ${isCut(member) ? 'cut off' : 'down'}`))
+  const need = members.length === 1 ? 'its only member' : `${needed} of its ${members.length} members`
+  const trouble = `etcd has no majority: it needs ${need}, but ${why}. Nothing can be stored, but pods keep running`
+  return [{ name: ETCD, trouble }]
 }
 
 function titleOf(component: string): string {

@@ -93,6 +93,8 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
   let view = first
   let replicas = 1
   let whyNoJourney: string | undefined
+  /** The API server answers a question about an object when this is resolved. */
+  let apiServer = Promise.resolve()
   let server: DashboardServer
   let browser: Browser
   let page: Page
@@ -113,6 +115,7 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
       },
       async answer(request) {
         asked.push(request)
+        if (request.do === 'details') await apiServer
         if (request.do === 'scale') replicas = request.replicas
         return request.do === 'details' ? { ...details, replicas, whyNoJourney } : { text: HOSTILE }
       },
@@ -202,10 +205,24 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     whyNoJourney = undefined
   })
 
+  it('shows what it knows of a pod while the API server is silent, and not the buttons of the last choice', async () => {
+    await page.click('.kube-scheduler .box')
+    let answer = () => {}
+    apiServer = new Promise((resolve) => {
+      answer = resolve
+    })
+    await page.click('.pod')
+    expect(await text('#explanation')).toMatch(/web-1.*Waiting for the API server/)
+    expect(await text('#explanation .actions')).toBe('')
+    answer()
+    await page.waitForSelector('#explanation button::-p-text(Delete)')
+  })
+
   it('kills, scales, reads a log and deletes', async () => {
     await page.focus('.kube-scheduler .box')
     await page.keyboard.press('Enter')
     await press('Kill')
+    expect(await text('#explanation [role="status"]')).toMatch(/^At \d\d:\d\d:\d\d: /)
     await page.click('.object')
     await press('One more')
     await page.click('.pod')

@@ -9,7 +9,8 @@ export interface Action extends Labelled {
   readonly request?: PageRequest
 }
 
-export async function explain(id: string, cluster: ClusterView): Promise<Explanation<Action>> {
+/** Asks nobody. Without a majority in etcd, the API server needs many seconds to answer, but a node's switch works. */
+export function explainAtOnce(id: string, cluster: ClusterView): Explanation<Action> {
   const known = explainOverview(id, cluster, cluster.marks)
   const component = cluster.components.find(({ name }) => componentId(name) === id)
   if (component && cluster.stopped) return { ...known, now: 'It is down: the cluster is stopped.' }
@@ -19,8 +20,14 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
   const address = addressOfId(id)
   if (!address) return known
   if (cluster.stopped) return { ...known, now: 'The cluster is stopped.' }
-  // The switch works without the API server, too.
   const switches = address.resource === 'nodes' ? switchActions(address.name, cluster) : []
+  return { ...known, actions: switches, facts: ['Waiting for the API server …'] }
+}
+
+export async function explain(id: string, cluster: ClusterView): Promise<Explanation<Action>> {
+  const known = explainAtOnce(id, cluster)
+  const address = addressOfId(id)
+  if (!address || cluster.stopped) return known
   try {
     const { text, events, containers, replicas, whyNoJourney } = await ask<Details>({ do: 'details', ...address })
     const isPod = address.resource === 'pods'
@@ -32,7 +39,7 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
       ...known,
       actions: isPod
         ? podActions(address, containers, !whyNoJourney)
-        : [...switches, ...scaleActions(address, replicas)],
+        : [...known.actions, ...scaleActions(address, replicas)],
       facts: isPod && whyNoJourney ? [whyNoJourney] : [],
       sources: [
         { title: 'All Events', text: lines.join('\n') || 'No Events.' },
@@ -40,7 +47,7 @@ export async function explain(id: string, cluster: ClusterView): Promise<Explana
       ],
     }
   } catch (error) {
-    return { ...known, actions: switches, facts: [(error as Error).message] }
+    return { ...known, facts: [(error as Error).message] }
   }
 }
 

@@ -7,7 +7,7 @@ import { part, View } from '../../picture/page/view.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { inNamespace, namespacesOf } from '../namespaces.ts'
 import { ask, followChanges } from './ask.ts'
-import { type Action, explain } from './explain.ts'
+import { type Action, explain, explainAtOnce } from './explain.ts'
 
 const SHOW_MS = 900
 const LISTED_EVENTS = 30
@@ -16,18 +16,23 @@ const filter = part('namespace') as HTMLSelectElement
 let cluster: ClusterView | undefined
 
 const view = new View<Action>({
-  explain(id) {
-    // The filter shortens the list of workloads. A node's number of pods stays that of all namespaces.
-    const { objects, balancers } = id === CLUSTER ? inNamespace(cluster!, filter.value) : cluster!
-    return explain(id, { ...cluster!, objects, balancers })
-  },
+  explain: (id) => explain(id, clusterFor(id)),
+  explainAtOnce: (id) => explainAtOnce(id, clusterFor(id)),
   async act({ label, request }) {
     const { text } = await ask(request!)
-    if (request!.do !== 'logs' && request!.do !== 'component-log') return [html('p', { class: 'now' }, text)]
+    // The answer stays while the cluster goes on, so it says when it was true.
+    const answer = html('p', {}, html('time', {}, `At ${new Date().toTimeString().slice(0, 8)}: `), text)
+    if (request!.do !== 'logs' && request!.do !== 'component-log') return [answer]
     const region = { class: 'log', tabindex: 0, role: 'region', 'aria-label': label }
     return [html('pre', region, text || 'The log is empty.')]
   },
 })
+
+/** The filter shortens the list of workloads. A node's number of pods stays that of all namespaces. */
+function clusterFor(id: string): ClusterView {
+  const { objects, balancers } = id === CLUSTER ? inNamespace(cluster!, filter.value) : cluster!
+  return { ...cluster!, objects, balancers }
+}
 
 function show(next: ClusterView): void {
   const shown = inNamespace(next, filter.value)
@@ -43,7 +48,9 @@ function show(next: ClusterView): void {
   )
   view.timeline.show({ marks, outages, components: components.map(({ name }) => name) })
   // A component that comes back causes many Events, which must not push its outage out of the list.
-  const listed = marks.filter(({ label }, at) => at >= marks.length - LISTED_EVENTS || /^(Outage|Back)$/.test(label))
+  const listed = marks.filter(
+    ({ label }, at) => at >= marks.length - LISTED_EVENTS || /^(Outage|Back|Elected)$/.test(label),
+  )
   const events = listed.reverse().map(drawEvent)
   morph(part('happenings'), events.length > 0 ? events : [html('li', {}, 'No Events yet.')])
   view.refresh()

@@ -15,6 +15,8 @@ import { Timeline } from './timeline.ts'
 
 export interface ViewOptions<Action extends Labelled> {
   explain(id: string): Explanation<Action> | Promise<Explanation<Action>>
+  /** What a click shows at once, until `explain` has answered. */
+  explainAtOnce?(id: string): Explanation<Action>
   /** Resolves with what there is to say about the result. */
   act?(action: Action): Promise<Node[]>
   /** Returns true if the side pane answers this click, and the explanation should stay behind it. */
@@ -35,6 +37,8 @@ export class View<Action extends Labelled> {
   readonly #tabs: Tabs = createTabs([part('side'), part('explanation')], 'Details', () => void this.#explain())
   readonly #options: ViewOptions<Action>
   #chosen = CLUSTER
+  /** What the pane shows of the chosen thing. */
+  #shown: Explanation<Action> | undefined
   /** To the last action of the explanation. */
   #answer: readonly Node[] = []
   /** The newest action, until the explanation shows its result. */
@@ -59,9 +63,17 @@ export class View<Action extends Labelled> {
 
   choose(id: string): void {
     if (this.#options.onChoose?.(id)) return
+    const isOther = id !== this.#chosen
     this.#chosen = id
     this.#answer = []
     this.#running = undefined
+    if (isOther) {
+      // The answer may take long, and the old buttons must not stand beside the new choice meanwhile.
+      this.#draw(this.#options.explainAtOnce?.(id))
+      // A slow answer about the old choice must not hold up those about the new one.
+      clearTimeout(this.#refreshTimer)
+      this.#refreshTimer = undefined
+    }
     this.picture.choose(id)
     this.panes.reveal(part('explanation'))
     this.#tabs.choose(part('explanation'))
@@ -75,8 +87,10 @@ export class View<Action extends Labelled> {
   /** Call it when the cluster has changed. */
   refresh(): void {
     this.#refreshTimer ??= window.setTimeout(async () => {
+      const timer = this.#refreshTimer
       // A slow answer must not let the questions pile up.
       await this.#explain()
+      if (timer !== this.#refreshTimer) return
       this.#refreshTimer = undefined
       if (this.#isOutdated) this.refresh()
     }, REFRESH_MS)
@@ -111,7 +125,10 @@ export class View<Action extends Labelled> {
   async #act(action: Action): Promise<void> {
     const chosen = this.#chosen
     const answer = await this.#options.act?.(action).catch((error: Error) => [drawError(error)])
-    if (chosen === this.#chosen) this.#answer = answer ?? []
+    if (chosen === this.#chosen) {
+      this.#answer = answer ?? []
+      this.#draw(this.#shown)
+    }
     await this.#explain()
   }
 
@@ -130,8 +147,18 @@ export class View<Action extends Labelled> {
     if (id !== subject()) return
     this.timeline.highlight(explanation.chain)
     if (!this.isExplaining) return this.#options.side?.showExplanation(explanation)
+    this.#draw(explanation)
+  }
+
+  #draw(explanation: Explanation<Action> | undefined): void {
+    this.#shown = explanation
     const answer = this.#answer.map((node) => node.cloneNode(true))
-    morph(part('explanation'), drawExplanation(explanation, answer))
+    morph(
+      part('explanation'),
+      explanation
+        ? drawExplanation(explanation, answer)
+        : [html('p', { class: 'awaited' }, 'Waiting for the cluster …')],
+    )
   }
 }
 
