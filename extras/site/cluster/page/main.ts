@@ -69,7 +69,7 @@ const screen = new Screen({
 
 function onFrame(frame: Frame): void {
   if (frame.overview) tour.showOverview(frame.overview)
-  tour.showSpeed(frame.speed)
+  tour.showTime(frame)
   saver.saveSpeed(frame.speed)
 }
 
@@ -92,6 +92,7 @@ function start(written: Texts, how?: Partial<SavedCluster>, whose = YOUR_CODE): 
   part('own-files').textContent =
     names.length > 0 ? `${whose} runs in it: ${names.join('; ')}. The solutions do the rest.` : ''
   part('linked').replaceChildren()
+  part('shared').replaceChildren()
   if (names.length === 0 && whoseCode.value === 'mine')
     say(`None of the written files belongs to the ${small ? 'small' : 'full-size'} Kubernetes, so the solutions run.`)
   else if (names.length === 0 && small) say(ABOUT_SMALL)

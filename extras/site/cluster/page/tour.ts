@@ -7,7 +7,8 @@ import { drawChain, drawVerdicts } from '#pages/picture/page/draw-explanation.ts
 import { morph } from '#pages/picture/page/morph.ts'
 import { lessonPage } from '../../course-data/chapter-data.ts'
 import { readFromTab, storeInTab } from '../../saved-work/page/tab-storage.ts'
-import type { Action } from '../messages.ts'
+import type { Action, Frame } from '../messages.ts'
+import { Patience } from './patience.ts'
 import { CARDS, obstacleIn, unfinishedWork, unreadyPodIn, type Wait } from './tour-cards.ts'
 
 export interface TourCluster {
@@ -31,8 +32,6 @@ interface Place {
   readonly task?: Omit<BegunTask, 'answer'> | undefined
 }
 
-/** A card that has waited so long offers a fresh cluster, even if it knows no reason. */
-const PATIENCE_MS = 15_000
 const PAUSED = 'The cluster is paused. Press Play.'
 const FIRST_LESSON = lessonPage({ id: 'scheduler-1' })
 
@@ -48,9 +47,7 @@ export class Tour {
   /** Whether the tour has sped up the time, because the card waits for the cluster. */
   #isHurrying = false
   #isPaused = false
-  /** It runs while the card waits. */
-  #patience: number | undefined
-  #hasWaitedLong = false
+  readonly #patience = new Patience()
   #explanation: Explanation | undefined
 
   constructor(root: HTMLElement, cluster: TourCluster) {
@@ -81,9 +78,10 @@ export class Tour {
   /** What the card waits for, before its task or in it. */
   get #wait(): Wait | undefined {
     if (this.#task?.state !== 'waiting' || !this.#overview) return this.#awaited
-    const obstacle = obstacleIn(this.#overview) ?? (this.#hasWaitedLong ? unreadyPodIn(this.#overview) : '')
-    if (obstacle) return { text: `This card waits for new pods of hello. ${obstacle}`, isStuck: true }
-    return { text: CARDS[this.#at]?.task?.meanwhile ?? 'Watch the picture.' }
+    const obstacle = obstacleIn(this.#overview) ?? (this.#patience.isOver ? unreadyPodIn(this.#overview) : '')
+    const { meanwhile = 'Watch the picture.', speed = 1 } = CARDS[this.#at]?.task ?? {}
+    if (obstacle) return { text: `This card waits for new pods of hello. ${obstacle}`, isStuck: true, speed }
+    return { text: meanwhile, speed }
   }
 
   /** Goes back to the card that was shown before a reload. */
@@ -94,8 +92,10 @@ export class Tour {
     this.#show(at, task && { before: task.before, state: task.state === 'done' ? 'done' : 'waiting', answer: [] })
   }
 
-  showSpeed(speed: number): void {
-    if (this.#isPaused === (speed === 0)) return
+  showTime({ nowMs, speed }: Pick<Frame, 'nowMs' | 'speed'>): void {
+    const wasOver = this.#patience.isOver
+    this.#patience.follow(this.#wait, nowMs)
+    if (this.#isPaused === (speed === 0) && this.#patience.isOver === wasOver) return
     this.#isPaused = speed === 0
     this.#draw()
   }
@@ -145,7 +145,7 @@ export class Tour {
     this.#at = at
     this.#task = task
     this.#storePlace()
-    this.#watchPatience(false)
+    this.#patience.reset()
     this.#explanation = undefined
     this.#welcome.hidden = at >= 0
     this.#view.hidden = at < 0
@@ -186,19 +186,6 @@ export class Tour {
     void this.#pace(speed ?? 1)
   }
 
-  #watchPatience(isWaiting: boolean): void {
-    if (isWaiting) {
-      this.#patience ??= window.setTimeout(() => {
-        this.#hasWaitedLong = true
-        this.#draw()
-      }, PATIENCE_MS)
-      return
-    }
-    clearTimeout(this.#patience)
-    this.#patience = undefined
-    this.#hasWaitedLong = false
-  }
-
   #pace(speed: number): Promise<unknown> {
     return this.#cluster.act({ label: '', request: { do: 'pace', speed } })
   }
@@ -211,11 +198,12 @@ export class Tour {
     const button = (step: string, label: string, isMain: boolean) =>
       html('button', { type: 'button', 'data-tour': step, 'data-id': step, class: isMain ? 'begin' : '' }, label)
     const awaited = this.#awaited
-    const ofTask = state === 'done' ? task?.result : state && (task?.meanwhile ?? 'Watch the picture.')
+    const hasFailed = state === 'done' && this.#task!.answer.some((node) => (node as Element).matches('.bad'))
+    const ofTask =
+      state === 'done' ? (hasFailed ? '' : task?.result) : state && (task?.meanwhile ?? 'Watch the picture.')
     const wait = this.#wait
-    this.#watchPatience(wait !== undefined)
     const said = wait ? `${wait.text}${this.#isPaused ? ` ${PAUSED}` : ''}` : ofTask
-    const offersFresh = wait && (wait.isStuck || this.#hasWaitedLong)
+    const offersFresh = hasFailed || (wait && (wait.isStuck || this.#patience.isOver))
     const { chain = [], verdicts = [] } = this.#explanation ?? {}
     const isLast = this.#at === CARDS.length - 1
     const dots = CARDS.map((_, at) => html('i', { class: at <= this.#at ? 'seen' : '' }))
