@@ -164,6 +164,7 @@ describe('the journey of a pod', () => {
         steps[1]!,
         request('kubelet', '/status', POD, { 'etcd.key': KEY, 'pod.ready': true }),
         muchLater,
+        request('kubectl', '/services', service, { 'etcd.key': '/registry/ranges/serviceips' }, true),
         request('kubectl', '/services', service, { 'etcd.key': '/registry/services/specs/default/web' }, true),
         request('kube-controller-manager', '/endpointslices', OWNER, slice, true),
       ]),

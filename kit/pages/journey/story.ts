@@ -214,7 +214,10 @@ function kubelet(spans: readonly TraceSpan[]): Step[] {
 function lateService(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {
   const serviceUid = firstSliceOf(uid, recording)?.attributes['owner.uid']
   const ofService = typeof serviceUid === 'string' ? recording.spansOf(serviceUid) : []
-  const created = findWrite(ofService, createsIt)
+  // The same request first writes the record of the cluster IPs that are taken.
+  const isOfService = ({ transaction }: Write) =>
+    String(transaction.attributes['etcd.key']).includes('/services/specs/')
+  const created = findWrite(ofService, (write) => createsIt(write) && isOfService(write))
   const ready = readinessIn(spans)
   return created && ready && created.request.startNs > ready.request.startNs ? [requestStep(created, ofService)] : []
 }
