@@ -245,6 +245,17 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     expect(problems).toEqual([])
   })
 
+  it("keeps a node's name in view when the node needs more room than the picture has", async () => {
+    await page.setViewport({ width: 1280, height: 720 })
+    const taints = Array.from({ length: 100 }, (_, at) => `example.com/taint-${at}:NoSchedule`)
+    change({ nodes: [{ ...first.nodes[0]!, taints }] })
+    await page.waitForSelector('.taints span')
+    await page.$eval('[data-stays]', (pane) => pane.scrollTo(0, 0))
+    const isInView = async (selector: string) => (await page.$(selector))!.isIntersectingViewport({ threshold: 0.9 })
+    expect([await isInView('.node .title'), await isInView('.taints :last-child')]).toEqual([true, false])
+    change({ nodes: first.nodes })
+  })
+
   it.each(['light', 'dark'])('is accessible in %s colours, and fits a phone', async (scheme) => {
     await page.emulateMediaFeatures([
       { name: 'prefers-color-scheme', value: scheme },
