@@ -174,7 +174,13 @@ describeWith(['chromium'], 'work in a page', () => {
       zip,
       zipSync({ [SELECTOR]: strToU8(text), 'labs/03-scheduler/src/passed-in-browser.txt': strToU8(notes) }),
     )
-    await site.open('lab-3.5.html')
+    await begin(text.replace(/export function matchesNodeRequirements.*\{\n/, '$&  return false\n'))
+    const own = await editor.run()
+    await openFile(zip)
+    await editor.waitForText('.verdict', 'Step 3.5 passes')
+    await page.click('#undo')
+    await editor.waitForText('.verdict:not(.stale)', own)
+    expect(await page.$('.contents .passed')).toBeNull()
     await openFile(zip)
     await editor.waitForText('.verdict', 'Step 3.5 passes')
     await editor.waitForText('.contents .passed', '3.5')

@@ -10,6 +10,7 @@ import { readFiles } from '../read-files.ts'
 import { importBrowserWork } from './browser-work.ts'
 import { importRecords, readName, readRecords, saveName } from './saved-lessons.ts'
 import { importNotes } from './saved-passes.ts'
+import { revertResults, storedResults } from './saved-results.ts'
 import { markCopied, workTexts } from './saved-work.ts'
 import { prepareUndo } from './undo.ts'
 import { importWork, loadStubs, migrateInWorker } from './update-work.ts'
@@ -42,12 +43,18 @@ export async function openFiles(
     migrate: migrateInWorker,
   })
   for (const path of refused) keepVersion(path, { text: texts[path]!, stub: stubs[path] ?? '' }, 'your own version')
-  const undoButtons = prepareUndo(Object.keys({ ...taken, ...browserWork?.files }), onUndo)
+  const ownResults = storedResults()
+  // The results of the opened code go away with it.
+  const undoButtons = prepareUndo(Object.keys({ ...taken, ...browserWork?.files }), () => {
+    revertResults(ownResults, mergedResults)
+    onUndo()
+  })
   const updateNotes = await importWork(taken, 'an opened file')
   if (browserWork) importBrowserWork(browserWork, { ...stubs, ...workTexts() })
   markCopied(Object.keys(browserWork?.files ?? {}))
   markCopied(Object.keys(taken).filter((path) => taken[path] === texts[path]))
   for (const [lab, passNotes] of passes) importNotes(lab, passNotes, stubs)
+  const mergedResults = storedResults()
   if (record) {
     importRecords(record.lessons)
     saveName(readName() || record.name)

@@ -65,6 +65,19 @@ export function parseResult(value: unknown): StepResult | undefined {
   return isWhole ? result : undefined
 }
 
+/** All statuses and results as they are stored, by their keys. */
+export function storedResults(): Texts {
+  return Object.fromEntries([...keysWith(STEP), ...keysWith(RESULT)].map((key) => [key, read(key)!]))
+}
+
+/** Takes back what has changed between two calls of `storedResults`. */
+export function revertResults(before: Texts, after: Texts): void {
+  const steps = Object.keys(after).flatMap((key) => (key.startsWith(STEP) ? key.slice(STEP.length) : []))
+  for (const keys of steps.map((step) => [RESULT + step, STEP + step])) {
+    if (keys.some((key) => before[key] !== after[key])) for (const key of keys) write(key, before[key])
+  }
+}
+
 export function hasSeen({ checksums }: StepResult, path: string, text: string): boolean {
   return checksums[path] === crc32(text)
 }
