@@ -196,8 +196,13 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.verdict', 'One test ran alone: failed.')
     await page.click('#look-at-it')
     const frame = await (await page.waitForSelector('dialog iframe'))!.contentFrame()
-    await frame.waitForSelector('svg')
-    await page.click('dialog button')
+    await frame.waitForSelector('svg .lane')
+    const event = () => frame.$eval('#when', (when) => when.textContent)
+    const atFailure = await event()
+    await frame.locator('#back').click()
+    await expect.poll(event).not.toBe(atFailure)
+    await page.keyboard.press('Escape')
+    await page.waitForSelector('dialog', { hidden: true })
   })
 
   it('runs a block of commands in a terminal, on the solutions or on the written code', async () => {
@@ -332,7 +337,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   it('shows the timeline of a whole component that fails, and opens the scene', async () => {
     await page.goto(addressOf('lab-2.19.html'))
     await editor.writePart('startApiServer', 'return { create: async (_, object) => object };')
-    expect(await editor.run()).toMatch(/^Step 2.19: \d of \d\d tests pass/)
+    expect(await editor.run()).toMatch(/^Step 2.19: \d of \d\d tests pass\..* Stage \d+ of \d+, .+, fails\.$/)
     expect(await editor.text('.test-list .suite')).toMatch(/^Stage 1 of/)
     expect(await editor.text('.report pre')).toMatch(/^Timeline.*\n +\d\.\d+ s /)
     await editor.waitForText('#type-errors', 'Type error')

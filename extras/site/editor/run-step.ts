@@ -35,6 +35,7 @@ import { createPaint } from '#terminal/paint.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import { mayPause } from '../workers/may-pause.ts'
 import { compileOwnFile, type OwnFiles } from '../workers/own-files.ts'
+import { describeStages } from './describe-stages.ts'
 import { type JudgedTest, judgeTest, type NamedTest } from './judge-test.ts'
 import { runTests, WIDTH } from './run-tests.ts'
 
@@ -187,7 +188,9 @@ function describeStep(outcome: StepOutcome): JudgedStep {
   const shown = status === 'wrong' || status === 'passed' ? Math.max(0, outcome.tests.indexOf(firstToShow!)) : undefined
   // All of them come from `runTests`.
   const tests = outcome.tests.map((test) => judgeTest(outcome, test as NamedTest, WIDTH))
-  return { status, tests, shown, ...describeParts(outcome) }
+  const described = describeParts(outcome)
+  const stages = describeStages(tests, shown === undefined ? undefined : tests[shown])
+  return { status, tests, shown, ...described, ...(stages && { summary: `${described.summary}. ${stages}` }) }
 }
 
 function withOtherFault(judged: JudgedStep, first: StepOutcome, otherFault: string): JudgedStep {

@@ -34,7 +34,7 @@ export function createTestList(actions: TestActions) {
       button('Read the test', async () => actions.open(await placeOf(test)), { id: 'read-test' }),
     )
     const { trace } = test
-    if (trace) tools.prepend(button('Look at it', () => showTrace(trace), { id: 'look-at-it', class: 'begin' }))
+    if (trace) tools.prepend(button('Look at it', () => showTrace(trace, test), { id: 'look-at-it', class: 'begin' }))
     const [heading, ...rest] = reportElements(test.report)
     report.replaceChildren(html('div', { class: 'report-head' }, heading!, tools), ...rest)
     if (test.harm) report.prepend(harmElement(test.harm, test.names.join(' '), test.found))
@@ -137,14 +137,26 @@ async function placeOf({ file, names }: JudgedTest): Promise<SourcePlace> {
 }
 
 /** The page of a recorded run. It may run its own code, and reach nothing of this page. */
-function showTrace(page: string): void {
+function showTrace(page: string, test: JudgedTest): void {
   const title = 'What happened, event by event'
-  const dialog = html('dialog', { class: 'trace', 'aria-label': title }) as HTMLDialogElement
-  dialog.append(
+  const frame = html('iframe', { srcdoc: page, sandbox: 'allow-scripts', title }) as HTMLIFrameElement
+  const bar = html(
+    'p',
+    { class: 'trace-bar' },
+    html('b', {}, suiteOf(test)),
     button('Close', () => dialog.close()),
-    html('iframe', { srcdoc: page, sandbox: 'allow-scripts', title }),
   )
-  dialog.addEventListener('close', () => dialog.remove())
+  const dialog = html('dialog', { class: 'trace', 'aria-label': title }, bar, frame) as HTMLDialogElement
+  const closeOnRequest = ({ source, data }: MessageEvent) => {
+    if (source === frame.contentWindow && data === 'close') dialog.close()
+  }
+  addEventListener('message', closeOnRequest)
+  // The arrow keys go through the events.
+  frame.addEventListener('load', () => frame.contentWindow?.focus())
+  dialog.addEventListener('close', () => {
+    removeEventListener('message', closeOnRequest)
+    dialog.remove()
+  })
   document.body.append(dialog)
   dialog.showModal()
 }

@@ -18,22 +18,28 @@ export interface View {
   showsHeartbeats: boolean
 }
 
-const LANE_HEIGHT = 84
+const LANE_HEIGHT = { least: 38, most: 84 }
 const TOP = 34
 const LEFT = 44
 const BAND = 9
 /** The distance of the cross for a message that was lost when it was sent. */
 const LOST_AT_ONCE_PIXELS = 9
 
+/** @param size in pixels. The diagram is higher than its `room` only if the lanes would be too close */
 export function drawDiagram(
   surface: SVGElement,
   trace: RaftTrace,
   timeline: Timeline,
   view: View,
-  width: number,
+  size: { readonly width: number; readonly room: number },
 ): void {
+  const { width, room } = size
+  const laneHeight = Math.max(
+    LANE_HEIGHT.least,
+    Math.min(LANE_HEIGHT.most, Math.floor((room - TOP) / trace.members.length)),
+  )
   const { toMs } = spanOf(view, width)
-  const height = TOP + trace.members.length * LANE_HEIGHT
+  const height = TOP + trace.members.length * laneHeight
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`)
   surface.setAttribute('width', String(width))
   surface.setAttribute('height', String(height))
@@ -56,7 +62,7 @@ export function drawDiagram(
   }
 
   function yOf(id: MemberId): number {
-    return TOP + (trace.members.indexOf(id) + 0.5) * LANE_HEIGHT
+    return TOP + (trace.members.indexOf(id) + 0.5) * laneHeight
   }
 
   function isInView(beginMs: number, endMs: number): boolean {

@@ -2,7 +2,7 @@
  * The page of a recorded run: the diagram, the selected event as a sentence, and the state of all members at that event.
  *
  * The arrow keys and clicks select an event. The slider and the mouse wheel move through time. The selected event is in the address
- * (`#event=12`), for links.
+ * (`#event=12`), for links. A step's page shows this one in a frame, which has no address, and no width at first.
  */
 
 import { clusterAt } from '#simulators/raft/cluster-at.ts'
@@ -18,8 +18,12 @@ import { timelineOf } from './timeline.ts'
 const MOMENTS_AT_FIRST = 6
 /** The margin on both sides, as a share of the time span. */
 const SHARE_BEFORE = 0.15
+/** Of the window's height. The members' cards need the rest. */
+const DIAGRAM_SHARE = 0.35
 const CLOSEST = 0.01
 const WIDEST = 50
+/** A narrower diagram has no room beside the members' names. */
+const MIN_WIDTH = 100
 
 const trace: RaftTrace = JSON.parse(byId('trace').textContent ?? '')
 const timeline = timelineOf(trace)
@@ -27,6 +31,9 @@ const messages = messagesOf(trace)
 const story = storyOf(trace)
 const surface = document.querySelector<SVGElement>('#diagram')!
 const view: View = { fromMs: 0, msPerPixel: 1, selected: firstChoice(), showsHeartbeats: false }
+const isFramed = window.parent !== window
+/** For which the view's scale was chosen. */
+let fittedWidth: number | undefined
 
 function byId(id: string): HTMLElement {
   return document.getElementById(id)!
@@ -72,8 +79,17 @@ function width(): number {
   return surface.parentElement!.clientWidth
 }
 
+/** Shows the story once there is room for it, and the same time span after each change of size. */
+function followSize(): void {
+  if (width() < MIN_WIDTH) return
+  if (fittedWidth === undefined) showStory()
+  else view.msPerPixel = limited((view.msPerPixel * fittedWidth) / width())
+  fittedWidth = width()
+  draw()
+}
+
 function draw(): void {
-  drawDiagram(surface, trace, timeline, view, width())
+  drawDiagram(surface, trace, timeline, view, { width: width(), room: innerHeight * DIAGRAM_SHARE })
   const event = trace.events[view.selected]
   byId('when').textContent = event
     ? `event ${view.selected + 1} of ${trace.events.length}, ${event.atMs} ms`
@@ -102,7 +118,7 @@ function showStoryLines(): void {
 
 function select(place: number): void {
   view.selected = clampEvent(place)
-  history.replaceState(null, '', `#event=${view.selected}`)
+  if (!isFramed) history.replaceState(null, '', `#event=${view.selected}`)
   showSelected()
   draw()
 }
@@ -157,6 +173,8 @@ document.addEventListener('keydown', ({ key }) => {
   if (key === 'ArrowLeft') step(-1)
   if (key === '+') zoom(0.8)
   if (key === '-') zoom(1.25)
+  // The dialog around the frame does not hear its keys.
+  if (key === 'Escape' && isFramed) window.parent.postMessage('close', '*')
 })
 byId('scroll').addEventListener('input', ({ target }) => {
   moveTo(Number((target as HTMLInputElement).value))
@@ -176,7 +194,6 @@ byId('whole').addEventListener('click', () => {
   draw()
 })
 window.addEventListener('hashchange', () => select(firstChoice()))
-window.addEventListener('resize', draw)
+window.addEventListener('resize', followSize)
 
-showStory()
-draw()
+followSize()

@@ -37,7 +37,11 @@ function facts({ status, disk, appliedIndex }: MemberView): HTMLElement {
     ['applied', String(appliedIndex)],
   ]
   if (disk.snapshot) rows.push(['snapshot', `up to ${disk.snapshot.index}`])
-  return html('dl', {}, ...rows.flatMap(([name, value]) => [html('dt', {}, name), html('dd', {}, value)]))
+  return html(
+    'dl',
+    {},
+    ...rows.map(([name, value]) => html('div', {}, html('dt', {}, name), ' ', html('dd', {}, value))),
+  )
 }
 
 function log(member: MemberView): HTMLElement {
