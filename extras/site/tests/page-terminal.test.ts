@@ -53,7 +53,7 @@ it('runs at least nine in ten of the blocks that use kubectl', () => {
   expect(others.length / all.length).toBeLessThanOrEqual(0.1)
 })
 
-describe.each(guides.filter(({ blocks }) => blocks.length > 0))('$lab', ({ blocks }) => {
+describe.each(guides.filter(({ blocks }) => blocks.some(canRun)))('$lab', ({ blocks }) => {
   const steps = [...new Set(blocks.filter(canRun).map(({ step }) => step))]
   const sampledSections = sample(steps, { of: 'sections', first: 3 })
   it.each(sampledSections)('%s', async (step) => {
