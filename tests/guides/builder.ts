@@ -1,8 +1,8 @@
 /**
  * Somebody with a copy of the kit, who does what the guides of a lab say, while one cluster runs under `--watch`.
  *
- * In the core, this builder saves right code for each step. With Docker, and always in lab 1, it also makes and repairs
- * the mistakes that the guides invite to. It does not write the extensions, because our solution stands in for them anyway.
+ * In the core, this builder saves right code for each step. With Docker, and always in labs 1 and 2, it also makes and
+ * repairs the mistakes that the guides invite to. It does not write the extensions, because our solution stands in for them anyway.
  */
 import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -34,6 +34,8 @@ const KUBECTL = 'kubectl --kubeconfig .cluster/default/kubeconfig'
 const LIST_OBJECTS = `${KUBECTL} get ${KINDS.join()} -o name`
 const LIST_NODES = `${KUBECTL} get nodes -o jsonpath='{range .items[*]}node/{.metadata.name} {.metadata.labels} {.spec}{"\\n"}{end}'`
 
+/** etcd and the API server. Code that fails their tests runs only after `npm run cluster -- load`. */
+export const storesObjects = ({ number }: Lab) => number <= 2
 const usesCluster = ({ blocks }: Section) => blocks.some((block) => /(\.cluster\/|bm-)default\b/.test(block))
 const isPrediction = ({ place }: Section) => place.endsWith('Predict')
 
@@ -150,9 +152,10 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     if (!cure) await followExperiment(id)
   }
 
-  /** The cluster refuses a Raft that fails its tests, and such a Raft may leave data that nothing repairs. */
-  async function followWithWrongRaft(id: string, { file, edit, harm }: Mistake): Promise<void> {
-    const { experiment, mistake } = readStepGuide(lab, id).readSeeIt()
+  /** The cluster refuses a store that fails its tests, and such a store may leave data that nothing repairs. */
+  async function followWithWrongStore(id: string, { file, edit, harm }: Mistake): Promise<void> {
+    const { readSeeIt, obviousCode } = readStepGuide(lab, id)
+    const { experiment, mistake } = readSeeIt()
     const path = `labs/${lab.name}/src/${file}`
     await followExperiment(id)
     await cluster.says(/has called your/)
@@ -162,14 +165,15 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
       await book.start(...flagsOf(mistake!.start))
     }
     const harmed = mistake!.start ? book : cluster
-    harmed.save(path, edit(rightCode(path), mistake!.code ?? ''))
+    harmed.save(path, edit(rightCode(path), mistake!.code ?? obviousCode))
     await harmed.says(/npm run cluster -- load/)
     await terminal.succeed(`npm run cluster -- load${mistake!.start ? ' --name book' : ''}`)
     await harmed.says(/runs? your new code/)
     await terminal.type([mistake!.block ?? experiment], harm)
 
-    if (!mistake!.wayBack) return load(path, rightCode(path))
-    await terminal.type([mistake!.wayBack])
+    if (!mistake!.start) await load(path, rightCode(path))
+    if (mistake!.wayBack) await terminal.type([mistake!.wayBack])
+    if (!mistake!.start) return
     cluster.save(path, rightCode(path))
     await start()
   }
@@ -200,13 +204,13 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
 
       const variant = runtime === 'fake' ? readSeeIt().withoutDocker : undefined
       if (variant) await terminal.type([variant], promises.withoutDocker)
-      else if (lab.number === 1) await followWithWrongRaft(id, promises.mistake!)
+      else if (storesObjects(lab)) await followWithWrongStore(id, promises.mistake!)
       else if (runtime === 'docker' && promises.mistake) await followWithMistake(id, promises.mistake)
       else await followExperiment(id)
       await follow(sections.filter((section) => !early.includes(section)))
 
       // Our code would give the same results. The terminal names only calls in the last saved file, which a variant may not need.
-      if (!variant && lab.number !== 1) await cluster.says(/has called your/)
+      if (!variant && !storesObjects(lab)) await cluster.says(/has called your/)
       await eventually(async () => expect(await remainingApps()).toEqual(promises.leaves ?? []), ANSWER_WITHIN_MS)
     },
 

@@ -1,5 +1,6 @@
 /** What the first tasks and the sections "See it" promise, and the mistakes that they invite to. */
-import { parseFile } from '#course/stubs/declarations.ts'
+import { type Edit, firstLine, obviousBody, printedFirstLine, replacing } from './edits.ts'
+import { rows } from './promised-outputs.ts'
 import type { Promised } from './second-terminal.ts'
 
 export interface StepPromises {
@@ -23,42 +24,6 @@ export interface Mistake {
   readonly cure?: Readonly<Record<string, RegExp>>
 }
 
-/** @param printed the wrong code that the guide prints for the mistake, or else its obvious approach */
-type Edit = (code: string, printed: string) => string
-
-function bodyOf(code: string, symbol: string) {
-  return parseFile('mistake.ts', code).declarations.find((each) => each.symbol === symbol)!.body!
-}
-
-function firstLine(symbol: string, line: string): Edit {
-  return (code) => {
-    const inside = bodyOf(code, symbol).start + 1
-    return `${code.slice(0, inside)}\n${line};${code.slice(inside)}`
-  }
-}
-
-function printedFirstLine(symbol: string): Edit {
-  return (code, printed) => firstLine(symbol, printed)(code, printed)
-}
-
-function obviousBody(symbol: string): Edit {
-  return (code, obviousCode) => {
-    const { start, end } = bodyOf(code, symbol)
-    return `${code.slice(0, start)}{\n${obviousCode}\n}${code.slice(end)}`
-  }
-}
-
-function replacing(find: string | RegExp, replacement: string): Edit {
-  return (code) => code.replace(find, () => replacement)
-}
-
-/** Output that has exactly so many lines with each of these patterns. */
-function rows(...counts: readonly (readonly [count: number, row: RegExp])[]): RegExp {
-  const atLeast = (count: number, { source }: RegExp) => `(?:[\\s\\S]*?(?:${source}).*\\n){${count}}`
-  const exactly = counts.map(([count, row]) => `(?=${atLeast(count, row)})(?!${atLeast(count + 1, row)})`)
-  return new RegExp(`^${exactly.join('')}`)
-}
-
 const ON_NODE_1 = /Running .* node-1 /
 const ON_NODE_2 = /Running .* node-2 /
 const SEARCH_FILLS_NODES = rows([2, ON_NODE_1], [2, ON_NODE_2], [1, /Pending/])
@@ -70,6 +35,8 @@ const BOTH_ENDS = /:80 +ESTABLISHED.*::ffff:(\S+):8080 +::ffff:(?!\1:)\S+ +ESTAB
 const ANSWER = /Socks & Co\./
 const CALLS_STAY = /^ +8 Socks .*\n$/
 const CALLS_ARE_SPREAD = /^( +\d Socks .*\n){2,8}$/
+
+const TEN_LABELS = 'seq 10 | xargs -P 10 -I N kubectl label configmap prices sock-N=5'
 
 const STATUS = 'npm run cluster -- status'
 const AT_OLD_LEADER = 'ETCDCTL_ENDPOINTS=$OLD etcdctl'
@@ -258,8 +225,23 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
         ],
       },
     },
+    mistake: {
+      file: 'request-info.ts',
+      edit: replacing(' && !NAMESPACE_SUBRESOURCES.includes(parts[2])', ''),
+      harm: { shows: { 'kubectl get namespace': /stuck +Terminating/ }, lastsMs: 10_000 },
+    },
   },
-  '2.3': { experiment: { shows: { echo: /Conflict/, 'kubectl get': /(sock-\d+=5,){9}sock-\d+=5/ } } },
+  '2.3': {
+    experiment: { shows: { echo: /Conflict/, 'kubectl get': /(sock-\d+=5,){9}sock-\d+=5/ } },
+    mistake: {
+      file: 'storage/object-store.ts',
+      edit: replacing('if (!answer.succeeded) {', 'if (false) {'),
+      harm: {
+        shows: { seq: rows([10, /labeled/]), 'kubectl get': / (sock-\d+=5,){0,8}sock-\d+=5\n/ },
+        again: `kubectl create configmap prices --dry-run=client -o yaml | kubectl replace -f - && ${TEN_LABELS}`,
+      },
+    },
+  },
   '2.7': {
     experiment: {
       shows: {
@@ -269,9 +251,23 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
         ],
       },
     },
+    mistake: {
+      file: 'storage/watch-cache.ts',
+      edit: obviousBody('WatchCache.changesAfter'),
+      harm: {
+        shows: { 'kubectl get': /^\{"type":"ADDED".*"name":"offers".*\n$/ },
+        before: { 'kubectl create': 'kubectl get configmaps' },
+      },
+    },
   },
   '2.9': {
     experiment: { shows: { 'kubectl get pod': [/Terminating/, /NotFound/] } },
+    mistake: {
+      file: 'deletion.ts',
+      edit: (code, obviousCode) =>
+        firstLine('decideDeletion', `{ const { metadata } = object\n${obviousCode} }`)(code, obviousCode),
+      harm: { shows: { 'kubectl get pods': ON_NODE_1 } },
+    },
   },
 
   '1.1': {

@@ -19,9 +19,10 @@ import { missingForIpvs } from '#tests/testing/ipvs-needs.ts'
 import { type Builder, createBuilder, OUTPUTS, type Runtime } from './builder.ts'
 import { CORE_PROMISES } from './core-promises.ts'
 import { readExperiment, readStepGuide } from './step-guide.ts'
+import { WHOLE_PROMISES } from './whole-promises.ts'
 
 /** Of a core, only a beginning can be in the sample. */
-const SAMPLE = ['1.1 fake', '1.6 docker', '3.3 docker', '3.4 docker', '3.13 docker', '6.2 docker', '6.8 docker']
+const SAMPLE = ['1.1 fake', '1.6 docker', '3.3 docker', '3.4 docker', '6.2 docker', '6.8 docker']
 const STEP_LIMIT_MS = 20 * 60_000
 
 const labs = readCatalog()
@@ -95,6 +96,7 @@ function pagesOf(lab: Lab, runtime: Runtime): string[] {
   return [...lab.core.steps, ...longer, ...extensions, ...withOwnCluster]
 }
 
+/** Without those that `whole-steps.docker.test.ts` follows. */
 function stepsWithSeeIt(lab: Lab): string[] {
-  return lab.steps.map(({ id }) => id).filter((id) => readStepGuide(lab, id).hasSeeIt)
+  return lab.steps.map(({ id }) => id).filter((id) => readStepGuide(lab, id).hasSeeIt && !(id in WHOLE_PROMISES))
 }

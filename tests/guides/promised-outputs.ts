@@ -4,11 +4,15 @@ import type { Promised } from './second-terminal.ts'
 /** By step and section: `{ '5.4 Predict': { 'kubectl get pod': /CrashLoop/ } }`. */
 export type Outputs = Readonly<Record<string, Promised['shows']>>
 
+/** Output that has exactly so many lines with each of these patterns. */
+export function rows(...counts: readonly (readonly [count: number, row: RegExp])[]): RegExp {
+  const atLeast = (count: number, { source }: RegExp) => `(?:[\\s\\S]*?(?:${source}).*\\n){${count}}`
+  const exactly = counts.map(([count, row]) => `(?=${atLeast(count, row)})(?!${atLeast(count + 1, row)})`)
+  return new RegExp(`^${exactly.join('')}`)
+}
+
 /** A scenario checks itself. When it fails, it says so before it names the page. */
 const played = /This ran the solution\.\n\nOpen this page/
-
-const threeEndpoints = /^web\S* +IPv4 +8080 +[\d.]+,[\d.]+,[\d.]+ /m
-const threePods = /^NAME.*\n(web-.* Running .*\n){3}$/
 
 /** By the number of the lab. */
 export const PROMISED_OUTPUTS = {
@@ -41,7 +45,6 @@ export const PROMISED_OUTPUTS = {
     '1.12 Check your work': { 'LAB_MINE=1 npx vitest': /Test Files +1 passed \(1\)(?!.*Errors)/s },
     '1.13 Predict': { 'etcdctl put': /deadline exceeded|timed out/ },
     '1.13 Experiment': { 'ETCDCTL_ENDPOINTS=$CLIENT etcdctl get': /^\/registry\/configmaps\/default\/order-1$/m },
-    '1.14 Check your work': { 'kubectl get pods': [threePods, threePods] },
   },
   2: {
     '2.1 Predict': { 'kubectl get pods --as=anna --watch': /cannot watch resource "pods"/ },
@@ -80,7 +83,6 @@ export const PROMISED_OUTPUTS = {
     },
     '2.17 Check your work': { 'kubectl get backups': /keep: 7/ },
     '2.18 Check your work': { 'kubectl create configmap asked': /failed calling webhook/ },
-    '2.19 Check your work': { 'kubectl get pods': /Terminating/ },
   },
   3: {
     '3.2 Predict': { 'npx tsx': /cpu: 2000, memory: 2147483648/ },
@@ -99,7 +101,6 @@ export const PROMISED_OUTPUTS = {
       'kubectl get pods': /^vip-\S+ +[\da-f-]{36}$/m,
     },
     '3.12 Check your work': { 'npm run cluster -- explain': /OwnPlugin/ },
-    '3.13 Check your work': { 'kubectl get pods': [threePods, /(web-.* Running .*\n){6}/] },
   },
   4: {
     '4.1 Predict': { 'kubectl get --raw': /BOOKMARK/ },
@@ -140,7 +141,6 @@ export const PROMISED_OUTPUTS = {
     '4.16 Check your work': { 'kubectl get hpa': /cpu: \d+%\/80% +3 +5 +3 / },
     '4.17 Predict': { 'kubectl describe pvc': /WaitForFirstConsumer/ },
     '4.17 Check your work': { 'kubectl logs': /was started ([2-9]|\d\d+) times/ },
-    '4.18 Check your work': { 'kubectl get endpointslices': [threeEndpoints, threeEndpoints] },
     '4.19 Predict': { 'kubectl get configmap': /^\["example\.com\/dns"\]$/ },
   },
   5: {
@@ -160,7 +160,6 @@ export const PROMISED_OUTPUTS = {
     '5.13 Predict': { 'npx tsx': /failure 10\n$/ },
     '5.14 Predict': { '(cd': /No such file/ },
     '5.14 Check your work': { 'kubectl exec web': /\.\.data -> / },
-    '5.15 Check your work': { 'kubectl get pods': /(web-\S+ +1\/1 +Running +0 .*\n){3}/ },
   },
   6: {
     '6-experiment': {
@@ -177,6 +176,5 @@ export const PROMISED_OUTPUTS = {
       'kubectl exec client': /^( +10 hello-\S+\n){3}$/,
       'docker exec': [/:80 rr\n(.*:8080 +Masq +1 +0 +10 *\n){3}/, /:8080 +Masq +0 /],
     },
-    '6.14 Check your work': { 'docker exec': /^\[\d+:\d+\] .*DNAT/m },
   },
 } satisfies Record<number, Outputs>

@@ -13,6 +13,16 @@ export interface SeeIt {
   readonly withoutDocker: string | undefined
 }
 
+/** The section "See it" of a whole component, which runs in the book's cluster from its beginning. */
+export interface SeeItInBook {
+  /** These commands delete the book's cluster, and start a new one. */
+  readonly start: string
+  readonly experiment: string
+  /** These commands show the harm of the mistake. */
+  readonly harm: string
+  readonly wayBack: string
+}
+
 interface MistakeInGuide {
   /** The command that starts the book's cluster, if the mistake damages data. */
   readonly start: string | undefined
@@ -20,7 +30,7 @@ interface MistakeInGuide {
   readonly block: string | undefined
   /** The wrong line of code, if the guide prints one. */
   readonly code: string | undefined
-  /** These commands delete data that the mistake has damaged. */
+  /** These commands end the harm, or delete data that the mistake has damaged. */
   readonly wayBack: string | undefined
 }
 
@@ -47,6 +57,7 @@ export function readStepGuide(lab: Lab, stepId: string) {
     sections: sectionsOf(stepId, guide),
     hasSeeIt: section('See it\n') !== '',
     readSeeIt: () => readSeeIt(section('See it\n')),
+    readSeeItInBook: () => readSeeItInBook(section('See it\n')),
     obviousCode: blocksIn(guide.slice(guide.indexOf('<!-- obvious: ')), /^ts$/)[0]!,
   }
 }
@@ -78,6 +89,11 @@ function readSeeIt(section: string): SeeIt {
     mistake: mistake === undefined ? undefined : readMistake(mistake),
     withoutDocker: blocksIn(fold('Without Docker') ?? '', SHELL)[0],
   }
+}
+
+function readSeeItInBook(section: string): SeeItInBook {
+  const [start, experiment, wayBack] = blocksIn(section.replace(FOLD, ''), SHELL)
+  return { start: start!, experiment: experiment!, harm: readSeeIt(section).mistake!.block!, wayBack: wayBack! }
 }
 
 function readMistake(fold: string): MistakeInGuide {
