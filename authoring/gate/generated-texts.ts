@@ -14,6 +14,7 @@ import { replaceSwitches } from '#course/switches/blocks.ts'
 import { switchesText } from '#course/switches/switches-text.ts'
 import { fillChangelog } from './changelog.ts'
 import { fillCore, fillCoreOrder } from './core-in-guide.ts'
+import { fillEmptyFilesPage } from './empty-files-page.ts'
 import { fillFigures } from './guide-figures.ts'
 import type { Course } from './read-course.ts'
 import { fillReadme } from './readme.ts'
@@ -69,6 +70,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
   }
   for (const { path, fill } of request.added ?? []) drafts.fill(path, (page) => fill(page, { ...course, labs }))
   drafts.fill('docs/labs.md', (page) => fillCoreOrder(page, labs))
+  drafts.fill('docs/empty-files.md', (page) => fillEmptyFilesPage(page, labs))
   drafts.fill('CHANGELOG.md', (changelog) => fillChangelog(changelog, labs))
   drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))
   return drafts.changed

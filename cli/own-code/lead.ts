@@ -8,11 +8,12 @@ import { isFirstTaskDone } from '#course/runner/parts/first-task.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { nextPart } from '#course/runner/parts/written-parts.ts'
 import { cureOf } from '#course/runner/reports/first-task-report.ts'
-import { endOfCore, experimentOffer, FINALE_TEXT } from '#course/runner/reports/what-next.ts'
+import { endOfCore, experimentOffer, FINALE_TEXT, nextEmptyFile } from '#course/runner/reports/what-next.ts'
 import { hasExperiment } from '#course/runner/session/experiment.ts'
 import { isKnownWrong } from '#course/runner/session/known-verdicts.ts'
 import {
   chooseNext,
+  findNextEmptyFile,
   findNextLab,
   findNextStep,
   labsWithOpenCore,
@@ -65,8 +66,7 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
     const cure = isFirstTaskDone(outcome) ? [`${cureLabel(lab)}: ${cureOf(lab, step, paint)}`] : []
     return part ? [...cure, `Next: ${namePart(part, paint)}`] : []
   }
-  if (step.whole && !step.small) return [experimentOffer(step, paint)]
-  if (step.whole) return [`Next: ${paint.link('npm run lab small')} shows what is left.`]
+  if (step.whole) return [experimentOffer(step, paint), nextEmptyFile(findNextEmptyFile(root, step), paint)]
 
   const next = await findNextStep(root, lab, step, signal)
   const experiment = hasExperiment(root, lab, step) ? [experimentOffer(step, paint)] : []

@@ -255,6 +255,17 @@ export function shortPath(labs: readonly Lab[]): Step[] {
   return steps.toSorted((a, b) => Number(a.star) - Number(b.star))
 }
 
+/**
+ * The way from empty files: each whole step that the finale runs, in the order in which to write them. The operator is
+ * the only whole step that is left out.
+ */
+export function emptyFileSteps(labs: readonly Lab[]): Step[] {
+  const ordered = labs.toSorted((a, b) => SHORT_PATH.indexOf(a.number) - SHORT_PATH.indexOf(b.number))
+  return ordered.flatMap(({ steps }) =>
+    steps.filter(({ whole, small, star, encore }) => whole && (!star || !small || encore)),
+  )
+}
+
 /** Where the step's guide is, as a link that GitHub understands: its page, or else its section of the front page. */
 export function guideSection(lab: Lab, step: Step): string {
   return step.guide ?? `labs/${lab.name}/README.md#${gitHubAnchorOf(headingOf(step))}`

@@ -41,7 +41,7 @@ const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
 
 const BEFORE_LABS = {
   Learn: [
-    ...docs('first-hour', 'labs', 'browser', 'small-components', 'glossary'),
+    ...docs('first-hour', 'labs', 'empty-files', 'browser', 'small-components', 'glossary'),
     'kit/upstream-names.md',
     ...docs('upgrading'),
     'CHANGELOG.md',

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { clusterDirectory, createDirectories } from '#cluster/data/cluster-directory.ts'
 import { recordTypedStart } from '#cluster/processes/start-command.ts'
 import { createPaint } from '#terminal/paint.ts'
-import { readCatalog } from '../../catalog.ts'
+import { emptyFileSteps, readCatalog } from '../../catalog.ts'
 import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { startCommands } from '../session/running-cluster.ts'
 import { endOfCore, endOfLab, endOfStep, endOfWholeStep, type RunningCluster, restOfLab } from './what-next.ts'
@@ -39,12 +39,6 @@ describe.each(labs)('lab $number', (lab) => {
     expect(end()).toContain(`npm run guide ${core[0]!.id} see`)
     expect(end()).toContain('npm start')
     expect(end(watching(lab.number))).not.toContain('npm start')
-  })
-
-  it('offers the small cluster only if it does not run', () => {
-    const step = lab.steps.find(({ whole, star }) => whole && !star)!
-    expect(endOfWholeStep(lab, step, start, paint).join()).toContain(`npm start -- --small --mine ${lab.number}`)
-    expect(endOfWholeStep(lab, step, undefined, paint).join()).not.toContain('npm start')
   })
 
   it('ends its core with what one has built, the command that runs it, and what comes next', () => {
@@ -114,10 +108,11 @@ it.each([
   expect(endOfLab(labs[number - 1]!, [], { cluster: undefined, start }, paint)).toContain(line)
 })
 
-it('leads from the operator to its guide, and not to the small components', () => {
-  const lab = labs[3]!
-  const operator = lab.steps.find(({ id }) => id === '4.19')!
-  expect(endOfWholeStep(lab, operator, start, paint)).toEqual([
-    'Step 4.19 passes.   npm run guide 4.19 says how to run it in a cluster.',
+it('leads from a whole step to its experiment, and to the next empty file or the finale', () => {
+  const [scheduler, controllers] = emptyFileSteps(labs)
+  expect(endOfWholeStep(scheduler!, controllers, paint)).toEqual([
+    'Step 3.13 passes.   See it in the cluster: npm run guide 3.13 see',
+    'Next: npm run lab 4.18  A whole controller manager',
   ])
+  expect(endOfWholeStep(scheduler!, undefined, paint)[1]).toContain('Next: npm run finale ')
 })

@@ -7,6 +7,8 @@ import { allCoresDone, coreSteps, FINALE_OF_LABS, isInCore, timeOf, wholeCompone
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { STAR, scoreOf } from './lab-report.ts'
 
+/** The finale of the whole steps. */
+export const FINALE = 'npm run finale'
 export const FINALE_TEXT = 'runs the shop on your own Kubernetes'
 
 /** A cluster that runs in the learner's folder. */
@@ -23,8 +25,6 @@ export interface RunningCluster {
 export interface StartCommands {
   /** With the learner's code of these labs. */
   watching(labs: readonly number[]): string
-  /** @param mine as `--mine` takes it */
-  small(mine: string): string
 }
 
 export interface Clusters {
@@ -143,16 +143,14 @@ export function endOfStep(
   ]
 }
 
-/** @param start undefined if the small cluster is running */
-export function endOfWholeStep(lab: Lab, step: Step, start: StartCommands | undefined, paint: Paint): string[] {
-  const passes = paint.good(`Step ${step.id} passes.`)
-  if (!step.small) return [`${passes}   ${experimentOffer(step, paint)}`]
-  if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
-  // The operator is no part of the small cluster.
-  if (step.star) return [`${passes}   ${paint.link(`npm run guide ${step.id}`)} says how to run it in a cluster.`]
-  const next = `${passes}   ${paint.link('npm run lab small')} shows what is next.`
-  if (!start) return [next]
-  return [next, `${paint.link(start.small(String(lab.number)))} starts a cluster that runs it.`]
+/** @param next the next step from an empty file. Undefined if there is none left */
+export function endOfWholeStep(step: Step, next: Step | undefined, paint: Paint): string[] {
+  return [`${paint.good(`Step ${step.id} passes.`)}   ${experimentOffer(step, paint)}`, nextEmptyFile(next, paint)]
+}
+
+export function nextEmptyFile(next: Step | undefined, paint: Paint): string {
+  const [command, text] = next ? [`npm run lab ${next.id}`, next.title] : [FINALE, FINALE_TEXT]
+  return `Next: ${paint.link(command)}  ${text}`
 }
 
 export function experimentOffer(step: Step, paint: Paint): string {

@@ -3,7 +3,7 @@
  *
  * Guarantees: a finished step is never next, and a step is finished only if its present code has passed its tests.
  */
-import { type Lab, readCatalog, type Step } from '../../catalog.ts'
+import { emptyFileSteps, type Lab, readCatalog, type Step } from '../../catalog.ts'
 import { coreSteps, extensionsOf, inLearningOrder, inSuggestedOrder, isInCore } from '../../core.ts'
 import { isNotBegun, type Part, type StepOutcome } from '../outcomes/outcome.ts'
 import { readLabParts } from '../parts/parts.ts'
@@ -101,6 +101,15 @@ export async function findNextStep(
   const passed = untested.length > 0 ? await passingSteps(root, lab, untested, signal) : []
   const rest = candidates.filter(({ step }) => !passed.includes(step))
   return firstOpen(ahead, rest)?.step
+}
+
+/** The whole step to write after this one has passed. Undefined if only the finale is left. */
+export function findNextEmptyFile(root: string, after: Step): Step | undefined {
+  const labs = readCatalog(root)
+  const others = emptyFileSteps(labs).filter(({ id }) => id !== after.id)
+  // The tests of such a step take long, so one that is written but untested counts as done here.
+  const progress = labs.flatMap((lab) => readProgress(root, lab)).filter(({ state }) => state !== 'untested')
+  return firstOpen(others, progress)?.step
 }
 
 /** The core is finished first, also if the learner has skipped one of its steps. */

@@ -6,13 +6,8 @@ import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { hasPlayedFinale } from './finale-record.ts'
 import { chooseNext, progressOf } from './next-step.ts'
 import { printOverview } from './overview.ts'
-import { isSmallClusterRunning } from './running-cluster.ts'
 
 vi.mock('./finale-record.ts', () => ({ hasPlayedFinale: vi.fn(() => false) }))
-vi.mock('./running-cluster.ts', async (importOriginal) => ({
-  ...(await importOriginal()),
-  isSmallClusterRunning: vi.fn(async () => false),
-}))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
@@ -65,7 +60,7 @@ describe('the next command in the overview', () => {
 })
 
 describe('the overview', () => {
-  async function overviewWith(...passed: string[]): Promise<string> {
+  function overviewWith(...passed: string[]): string {
     const labs = readCatalog()
     const outcomes = labs.flatMap((lab) =>
       lab.steps.map((step): StepOutcome => {
@@ -74,14 +69,14 @@ describe('the overview', () => {
       }),
     )
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    await printOverview('.', labs, outcomes, { places: new Map(), hasLessons: true, offers: [] })
+    printOverview('.', labs, outcomes, { places: new Map(), hasLessons: true, offers: [] })
     const text = write.mock.calls.map(([each]) => each).join('')
     write.mockRestore()
     return stripAnsi(text)
   }
 
-  it('fits on a screen for a newcomer, with the labs in our order, and the two ways in', async () => {
-    const text = await overviewWith()
+  it('fits on a screen for a newcomer, with the labs in our order, and the two ways in', () => {
+    const text = overviewWith()
     expect(text.split('\n').length).toBeLessThan(24)
     expect(text.match(/(?<=Lab )\d/g)?.join('')).toBe('345621')
     for (const way of WAYS_IN) expect(text).toContain(way)
@@ -89,23 +84,23 @@ describe('the overview', () => {
     expect(text).toMatch(/Small Deployment controller +npm run lab 4\.20 +0 of 15 points/)
   })
 
-  it('lists the steps only of what is begun', async () => {
-    const text = await overviewWith('3.1', '4.20')
+  it('lists the steps only of what is begun', () => {
+    const text = overviewWith('3.1', '4.20')
     expect(text).toContain('○ 3.2 ')
     expect(text).toContain('✔ 4.20 ')
     expect(text).not.toContain('○ 4.1 ')
     expect(text).toMatch(/Next +npm run lab 3\.3/)
   })
 
-  it('counts the core steps first, leads through them, and has one line for the optional steps', async () => {
-    const begun = await overviewWith('3.1', '3.2', '3.3')
+  it('counts the core steps first, leads through them, and has one line for the optional steps', () => {
+    const begun = overviewWith('3.1', '3.2', '3.3')
     expect(begun).toMatch(/^\s*3 of 22 core steps\n.*Next +npm run lab 3\.7/s)
-    const finished = await overviewWith('3.1', '3.2', '3.3', '3.7', '3.5')
+    const finished = overviewWith('3.1', '3.2', '3.3', '3.7', '3.5')
     expect(finished).toMatch(/✔ 3\.5 .*\n +Optional: 3\.4, 3\.6, 3\.8 to 3\.12\n/)
     expect(finished).toMatch(/Next +npm run lab 4\.3/)
   })
 
-  it('names the functions that pass in its first line', async () => {
+  it('names the functions that pass in its first line', () => {
     const [lab] = readCatalog().filter(({ number }) => number === 3)
     const step = lab!.steps.find(({ id }) => id === '3.3')!
     const parts = ['fitsResources', 'portsCollide'].map((symbol) => ({
@@ -117,30 +112,35 @@ describe('the overview', () => {
     }))
     const begun: StepOutcome = { lab: lab!, step, status: 'begun', tests: [], parts, confirmed: [parts[0]!] }
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    await printOverview('.', [lab!], [begun], { places: new Map(), hasLessons: true, offers: [] })
+    printOverview('.', [lab!], [begun], { places: new Map(), hasLessons: true, offers: [] })
     const text = stripAnsi(String(write.mock.calls[0]![0]))
     write.mockRestore()
     expect(text).toMatch(/^\s*0 of 1 core steps · 1 function passes: fitsResources\n/)
   })
 
-  it('says first that all cores are finished, and leads to the finale', async () => {
-    const text = await overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
+  it('says first that all cores are finished, and leads to the finale', () => {
+    const text = overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
     expect(text).toMatch(/^\s*You have finished all six cores\. That is 22 of 22 core steps\./)
     expect(text).toMatch(/Next +npm run finale -- --labs .*\n +Or +npm run lab 3\.4 .*\(optional\)/)
   })
 
-  it('leads on after the finale', async () => {
+  it('leads on after the finale', () => {
     vi.mocked(hasPlayedFinale).mockReturnValueOnce(true).mockReturnValueOnce(true)
-    const cores = await overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
+    const cores = overviewWith(...readCatalog().flatMap(({ core }) => core.steps))
     expect(cores).toMatch(/Next +npm run lab 3\.4 .*Again +npm run finale -- --labs/s)
-    const all = await overviewWith(...readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id)))
+    const all = overviewWith(...readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id)))
     expect(all).toMatch(/Next +npm run guide epilogue/)
   })
 
-  it('offers the small cluster at the end only if it does not run', async () => {
-    const passed = readCatalog().flatMap(({ steps }) => steps.filter(({ whole }) => whole).map(({ id }) => id))
-    expect(await overviewWith(...passed)).toContain('Every step passes. npm start -- ')
-    vi.mocked(isSmallClusterRunning).mockResolvedValueOnce(true)
-    expect(await overviewWith(...passed)).toContain('Every step passes.\n')
+  it('leads through all empty files to the finale, once one of them is begun', () => {
+    const way = ['3.13', '4.18', '4.20', '6.14', '5.15', '2.19', '1.14', '1.15']
+    const nextAfter = (...passed: string[]) => /Next +npm run (lab \S+|finale)/.exec(overviewWith(...passed))?.[1]
+    const offers = way.map((_, index) => nextAfter(...way.slice(0, index + 1)))
+    expect(offers).toEqual([...way.slice(1).map((id) => `lab ${id}`), 'finale'])
+    expect(nextAfter('1.15')).toBe('lab 3.13')
+  })
+
+  it('offers the next empty file beside the next core step, if both ways are begun', () => {
+    expect(overviewWith('3.3', '3.13')).toMatch(/Next +npm run lab 3\.2 .*Or +npm run lab 4\.18 /s)
   })
 })

@@ -10,7 +10,7 @@ import { TO_LAB, TO_LESSONS } from '#loading/ways-in.mjs'
 import { indent, padEnd, pageWidth, spread, wrap } from '#terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '#terminal/paint.ts'
 import { createProgressLine } from '#terminal/progress-line.ts'
-import { type FirstTask, type Lab, namesOf, type Step, shortPath } from '../../catalog.ts'
+import { emptyFileSteps, type FirstTask, type Lab, namesOf, type Step, shortPath } from '../../catalog.ts'
 import {
   allCoresDone,
   coreSteps,
@@ -25,7 +25,7 @@ import { lacksFile, passedParts, type StepOutcome } from '../outcomes/outcome.ts
 import { runConfirmingTrials } from '../parts/part-trials.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import { earned, isSettled, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
-import { FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
+import { FINALE, FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
 import { hasPlayedFinale } from './finale-record.ts'
@@ -33,7 +33,6 @@ import { judgeSteps } from './judge-steps.ts'
 import { prepareVerdicts } from './known-verdicts.ts'
 import { chooseNext, firstOpen, labsWithOpenCore, progressOf } from './next-step.ts'
 import { createResultCache } from './result-cache.ts'
-import { isSmallClusterRunning, startCommands } from './running-cluster.ts'
 import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. @param runsAllTests also the slow tests of steps whose quick ones fail */
@@ -109,15 +108,15 @@ interface Group {
 /** The room for a heading, in front of its command. */
 const HEADING_WIDTH = 32
 
-export async function printOverview(
+export function printOverview(
   root: string,
   labs: readonly Lab[],
   outcomes: readonly StepOutcome[],
   { places, hasLessons, offers }: OtherWork,
-): Promise<void> {
+): void {
   const paint = createPaint(wantsColours(process.stdout))
   const course = outcomes.filter(({ step }) => !step.whole)
-  const whole = onShortPath(labs, outcomes)
+  const whole = emptyFileSteps(labs).flatMap((step) => outcomes.filter((outcome) => outcome.step === step))
   const isBegun = ({ status, step }: StepOutcome) => status !== 'not begun' || places.has(step.id)
   const labGroups = inSuggestedOrder(labs).map((lab) => ({
     heading: labHeading(lab, paint),
@@ -131,7 +130,8 @@ export async function printOverview(
   const others = groups.filter((group) => !begun.includes(group))
   const isNewcomer = begun.length === 0 && hasLessons && labs.some(({ name }) => name === TO_LAB.folder)
   // Whoever has begun only one path is led along that one.
-  const isOnlyOnShortPath = whole.some(isBegun) && !course.some(isBegun)
+  const isOnlyInEmptyFiles = outcomes.some(isBegun) && !course.some(isBegun)
+  const isOnBothPaths = whole.some(isBegun) && course.some(isBegun)
   print(
     [
       ...(course.some(isBegun) ? [...describeProgress(labs, course, paint), ''] : []),
@@ -139,25 +139,25 @@ export async function printOverview(
       ...others.map((group) => groupLine(group, paint)),
       ...(others.length > 0 ? [''] : []),
       ...(isNewcomer ? newcomerLines(paint) : []),
-      ...(isOnlyOnShortPath ? await nextOnShortPath(root, whole, places, paint) : []),
-      ...(isNewcomer || isOnlyOnShortPath ? [] : nextInLabs(root, course, paint)),
+      ...(isOnlyInEmptyFiles ? nextInEmptyFiles(whole, places, paint) : []),
+      ...(isNewcomer || isOnlyInEmptyFiles ? [] : nextInLabs(root, course, paint)),
+      ...(isOnBothPaths ? nextInEmptyFiles(whole, places, paint, 'Or').slice(0, 1) : []),
       ...offers.map(({ command, text }) => commandLine('Also', command, text, paint)),
     ],
     paint,
   )
 }
 
-export async function printShortPath(
-  root: string,
-  labs: readonly Lab[],
-  outcomes: readonly StepOutcome[],
-  places: LessonPlaces,
-): Promise<void> {
+export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
   print(
     [
       ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
-      ...(await nextOnShortPath(root, onShortPath(labs, outcomes), places, paint)),
+      ...nextInEmptyFiles(
+        onShortPath(labs, outcomes).filter(({ step }) => !step.star),
+        places,
+        paint,
+      ),
     ],
     paint,
   )
@@ -222,19 +222,18 @@ function print(lines: readonly string[], paint: Paint): void {
   process.stdout.write(`\n${lines.join('\n')}\n  ${paint.quiet(legend.join(' '))}\n\n`)
 }
 
-async function nextOnShortPath(
-  root: string,
+/** @param outcomes of whole steps, in the order in which to write them */
+function nextInEmptyFiles(
   outcomes: readonly StepOutcome[],
   places: LessonPlaces,
   paint: Paint,
-): Promise<string[]> {
+  label = 'Next',
+): string[] {
   const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
-  if (inLesson) return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
-  const steps = outcomes.map(({ step }) => step).filter(({ star }) => !star)
+  if (inLesson) return [commandLine(label, 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
+  const steps = outcomes.map(({ step }) => step)
   const next = firstOpen(steps, outcomes.map(progressOf))?.step
-  if (next) return stepLines(next, next.title, paint)
-  const start = ` ${paint.link(startCommands(root).small('all'))} starts your cluster.`
-  return [`  ${paint.good('Every step passes.')}${(await isSmallClusterRunning(root)) ? '' : start}`]
+  return next ? stepLines(next, next.title, paint, label) : [commandLine(label, FINALE, FINALE_TEXT, paint)]
 }
 
 function newcomerLines(paint: Paint): string[] {
@@ -287,9 +286,9 @@ function nextInLabs(root: string, outcomes: readonly StepOutcome[], paint: Paint
   return [commandLine('Next', FINALE_OF_LABS, FINALE_TEXT, paint), ...optional]
 }
 
-function stepLines({ id }: Step, title: string, paint: Paint): string[] {
+function stepLines({ id }: Step, title: string, paint: Paint, label = 'Next'): string[] {
   return [
-    commandLine('Next', `npm run lab ${id}`, title, paint),
+    commandLine(label, `npm run lab ${id}`, title, paint),
     commandLine('', `npm run guide ${id}`, 'to read about it', paint),
   ]
 }

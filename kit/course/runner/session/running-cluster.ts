@@ -6,8 +6,7 @@ import {
   nameFlag,
 } from '#cluster/data/cluster-directory.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
-import { startCommand, watchCommand } from '#cluster/processes/start-command.ts'
-import { SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
+import { watchCommand } from '#cluster/processes/start-command.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import type { Lab } from '../../catalog.ts'
 import type { RunningCluster, StartCommands } from '../reports/what-next.ts'
@@ -15,7 +14,6 @@ import type { RunningCluster, StartCommands } from '../reports/what-next.ts'
 export function startCommands(root: string): StartCommands {
   return {
     watching: (labs) => watchCommand(clusterDirectory('default', root), labs),
-    small: (mine) => startCommand(clusterDirectory(SMALL_CLUSTER, root), ['--small', `--mine ${mine}`]),
   }
 }
 
@@ -24,11 +22,6 @@ export async function findRunningCluster(root: string, lab: Lab): Promise<Runnin
   const all = await Promise.all(clusterDirectories(root).map((directory) => runningCluster(root, directory)))
   const running = all.filter((cluster) => cluster !== undefined)
   return running.find(({ watchedLabs }) => watchedLabs.includes(lab.number)) ?? running[0]
-}
-
-export async function isSmallClusterRunning(root: string): Promise<boolean> {
-  const states = await Promise.all(clusterDirectories(root).map((each) => runningState(each).catch(() => undefined)))
-  return states.some((state) => state?.small)
 }
 
 /** Undefined if it does not run, belongs to another user, or has small components, which do not run a lab's steps. */

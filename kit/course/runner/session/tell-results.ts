@@ -39,8 +39,7 @@ import type { LabRunner } from '../testing/run-labs.ts'
 import type { DiagnosticSearch } from './diagnostic-rows.ts'
 import { hasExperiment } from './experiment.ts'
 import { importWarningLines } from './import-warnings.ts'
-import { findNextLab, findNextStep } from './next-step.ts'
-import { isSmallClusterRunning } from './running-cluster.ts'
+import { findNextEmptyFile, findNextLab, findNextStep } from './next-step.ts'
 import type { Session } from './session.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -166,8 +165,7 @@ async function tellSettledStep(shown: StepOutcome, session: Session, results: Re
   const onward = { nextStep, cluster, start, experiment: hasExperiment(root, lab, shown.step) ? shown.step : undefined }
   let end: string[]
   if (isWholeLab) end = endOfLab(lab, outcomes, results, paint)
-  else if (shown.step.whole)
-    end = endOfWholeStep(lab, shown.step, (await isSmallClusterRunning(root)) ? undefined : start, paint)
+  else if (shown.step.whole) end = endOfWholeStep(shown.step, findNextEmptyFile(root, shown.step), paint)
   else end = endOfStep(lab, shown.step, onward, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
