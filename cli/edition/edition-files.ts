@@ -47,6 +47,7 @@ const ROOT_FILES = [
   'CHANGELOG.md',
   'LICENSE',
   '.devcontainer/devcontainer.json',
+  'docs/empty-files.md',
   'docs/browser.md',
   'docs/incidents.md',
   'docs/cluster.md',
