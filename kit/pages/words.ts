@@ -23,6 +23,12 @@ export function wordsOf(text: string): string[] {
   return text.toLowerCase().match(WORD) ?? []
 }
 
+/** A text with the parts of its names at the end, so that "config map" finds a ConfigMap. */
+export function withPartsOfNames(text: string): string {
+  const names = text.match(/\b[A-Za-z][a-z]+(?:[A-Z][a-z]+)+\b/g) ?? []
+  return [text, ...names.map((name) => name.replace(/[A-Z]/g, ' $&'))].join(' ')
+}
+
 /** Returns the matches of the whole query or, if there are none, those of its words. */
 export function placesOf(query: string, text: string): { start: number; end: number }[] {
   const words = wordsOf(query.slice(0, MAX_QUERY_LENGTH))

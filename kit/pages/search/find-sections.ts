@@ -5,13 +5,13 @@
  *
  * 1. entries of the book's index that name the error message in the query
  * 2. questions of the index, and headings, that have all words of the query
- * 3. sections that have all words, or that quote most of a message
+ * 3. sections that have all words close together, or that quote most of a message
  * 4. all others
  *
  * The answer says whether the best section is one of the first three kinds. If not, the book lacks what was asked for.
  */
 import MiniSearch from 'minisearch'
-import { isFiller, MAX_QUERY_LENGTH, wordsOf } from '../words.ts'
+import { isFiller, MAX_QUERY_LENGTH, withPartsOfNames, wordsOf } from '../words.ts'
 import { entriesFor, quotedPartOf, tellingWordsOf } from './messages.ts'
 import type { Section } from './sections.ts'
 import { suggestSpelling } from './spelling.ts'
@@ -38,8 +38,8 @@ const FIT = { sameHeading: 4, message: 3, heading: 2, paragraph: 1, someWords: 0
 const MAX_PER_PAGE = 2
 /** Only so many sections are read, to see how well they fit. */
 const MAX_CANDIDATES = 300
-/** A long section has more words than these by chance, so they must stand in one paragraph. */
-const MAX_KEYWORDS = 4
+/** A long section has all words of a query by chance, so they must stand within so many paragraphs. */
+const PASSAGE_PARAGRAPHS = 5
 const QUOTED = /["“„]([^"“”]+)["”“]/g
 const STEP = /^(?:(?:step|lab|chapter) +)?(\d\.\d+)\.?$/i
 
@@ -59,7 +59,11 @@ interface SectionWords {
 const wordsOfSections = new WeakMap<Section, SectionWords>()
 
 export function createSearch(sections: readonly Section[]): Search {
-  const index = new MiniSearch({ fields: ['page', 'heading', 'text'], tokenize: wordsOf })
+  const index = new MiniSearch({
+    fields: ['page', 'heading', 'text'],
+    tokenize: (text) => wordsOf(withPartsOfNames(text)),
+    searchOptions: { tokenize: wordsOf },
+  })
   index.addAll(sections.map((section, id) => ({ ...section, id })))
   const headings = sections.map(({ heading }) => spaced(heading))
   const entries = sections.filter(({ messages }) => messages)
@@ -124,8 +128,8 @@ function judgeFor(query: string, wanted: readonly string[]): (section: Section, 
     // MiniSearch knows nothing about the order of words, so this prefers the sections that have them side by side.
     const ranked = { match: { ...section, query }, score: score * longestRun(words, whole) ** 2 }
     if (hasAll(heading)) return { ...ranked, fit: FIT.heading }
-    if (wanted.length <= MAX_KEYWORDS ? hasAll(whole) : paragraphs.some(hasAll))
-      return { ...ranked, fit: FIT.paragraph }
+    const passageAt = (at: number) => paragraphs.slice(at, at + PASSAGE_PARAGRAPHS).join('')
+    if (hasAll(whole) && paragraphs.some((_, at) => hasAll(passageAt(at)))) return { ...ranked, fit: FIT.paragraph }
     const quoted = quotedPartIn(section.text, whole)
     if (quoted) return { ...ranked, match: { ...section, query: quoted }, fit: FIT.paragraph }
     return { match: ranked.match, score, fit: FIT.someWords }
@@ -136,8 +140,8 @@ function judgeFor(query: string, wanted: readonly string[]): (section: Section, 
 function wordsIn(section: Section): SectionWords {
   const known = wordsOfSections.get(section)
   if (known) return known
-  const heading = spaced(section.heading)
-  const paragraphs = section.text.split('\n').map((paragraph) => heading + spaced(paragraph))
+  const heading = spaced(withPartsOfNames(section.heading))
+  const paragraphs = section.text.split('\n').map((paragraph) => heading + spaced(withPartsOfNames(paragraph)))
   const words = { heading, paragraphs, whole: paragraphs.join('') }
   wordsOfSections.set(section, words)
   return words

@@ -43,6 +43,7 @@ const UNEXPLAINED = [
   ...reports.filter(({ answers }) => !answers).map(({ message }) => message),
   'Error: failed to start container "web": Error response from daemon: context deadline exceeded',
   'no objects passed to create',
+  'too many open files',
   'Unable to connect to the server: net/http: TLS handshake timeout',
   'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
   "TypeError: Cannot read properties of undefined (reading 'map')",
@@ -110,6 +111,7 @@ it.each([
   ['pod is not ready', 'read-probes.html'],
   ['raft election timeout ticks', 'read-1.1.html'],
   ['liveness probe timeout restart', 'read-probes.html'],
+  ['crash loop back off', 'read-5.4.html'],
   ['How to restart k8s pods', 'read-releases.html'],
   ['Add a new etcd member to the cluster?', 'read-1.13.html'],
 ])('finds "%s" in %s among the first three', (query, page) => {
