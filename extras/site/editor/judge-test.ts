@@ -50,6 +50,9 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
   const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts }, paint, width)
   const report = blocks.map(withRuleFirst)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
+  const stage = STAGE.exec(test.names.at(-1)!)?.[1]
+  if (stage && !failure?.message.includes(stage))
+    report.splice(1, 0, { rows: [['Stage', stage.replace('Stage ', '')]] })
   return {
     file: test.file,
     names,

@@ -14,6 +14,9 @@ export interface TestActions {
 
 const MARKS: Readonly<Record<JudgedTest['state'], string>> = { passed: '✔', failed: '✖', waiting: '○', skipped: '·' }
 
+/** A heading stays at the top of the list, and must not cover the chosen test. It can have two lines. */
+const HEADING_PIXELS = 48
+
 export function createTestList(actions: TestActions) {
   const list = html('ul', { class: 'test-list', 'aria-label': 'Tests' })
   const report = html('div', { class: 'report', tabindex: 0, role: 'group', 'aria-label': 'Report' })
@@ -34,7 +37,7 @@ export function createTestList(actions: TestActions) {
       button('Read the test', async () => actions.open(await placeOf(test)), { id: 'read-test' }),
     )
     const { trace } = test
-    if (trace) tools.prepend(button('Look at it', () => showTrace(trace, test), { id: 'look-at-it', class: 'begin' }))
+    if (trace) tools.prepend(button('Look at it', () => showTrace(trace), { id: 'look-at-it', class: 'begin' }))
     const [heading, ...rest] = reportElements(test.report)
     report.replaceChildren(html('div', { class: 'report-head' }, heading!, tools), ...rest)
     if (test.harm) report.prepend(harmElement(test.harm, test.names.join(' '), test.found))
@@ -61,7 +64,8 @@ export function createTestList(actions: TestActions) {
       return
     }
     choose(chosen)
-    list.scrollTop = list.querySelectorAll('button')[chosen]!.offsetTop - list.clientHeight / 3
+    list.scrollTop =
+      list.querySelectorAll('button')[chosen]!.offsetTop - Math.max(HEADING_PIXELS, list.clientHeight / 3)
   }
 
   return {
@@ -137,16 +141,11 @@ async function placeOf({ file, names }: JudgedTest): Promise<SourcePlace> {
 }
 
 /** The page of a recorded run. It may run its own code, and reach nothing of this page. */
-function showTrace(page: string, test: JudgedTest): void {
+function showTrace(page: string): void {
   const title = 'What happened, event by event'
   const frame = html('iframe', { srcdoc: page, sandbox: 'allow-scripts', title }) as HTMLIFrameElement
-  const bar = html(
-    'p',
-    { class: 'trace-bar' },
-    html('b', {}, suiteOf(test)),
-    button('Close', () => dialog.close()),
-  )
-  const dialog = html('dialog', { class: 'trace', 'aria-label': title }, bar, frame) as HTMLDialogElement
+  const close = button('Close', () => dialog.close())
+  const dialog = html('dialog', { class: 'trace', 'aria-label': title }, close, frame) as HTMLDialogElement
   const closeOnRequest = ({ source, data }: MessageEvent) => {
     if (source === frame.contentWindow && data === 'close') dialog.close()
   }

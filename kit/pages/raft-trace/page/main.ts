@@ -92,7 +92,7 @@ function draw(): void {
   drawDiagram(surface, trace, timeline, view, { width: width(), room: innerHeight * DIAGRAM_SHARE })
   const event = trace.events[view.selected]
   byId('when').textContent = event
-    ? `event ${view.selected + 1} of ${trace.events.length}, ${event.atMs} ms`
+    ? `event ${view.selected + 1} of ${trace.events.length}, ${Math.round(event.atMs)} ms`
     : 'nothing happened'
   byId('sentence').textContent = event ? sentenceOf(event, messages) : ''
   byId('members').replaceChildren(...memberCards(clusterAt(trace, view.selected)))
@@ -107,7 +107,7 @@ function showStoryLines(): void {
   const list = byId('story')
   const now = story.findLast((moment) => moment.event <= view.selected)
   const lines = story.map(({ event, atMs, text }) =>
-    html('li', { 'data-event': event }, html('time', {}, `${atMs} ms`), html('span', {}, text)),
+    html('li', { 'data-event': event }, html('time', {}, `${Math.round(atMs)} ms`), html('span', {}, text)),
   )
   list.replaceChildren(...lines)
   const line = lines[story.indexOf(now!)]
