@@ -72,9 +72,9 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     return runtime === 'fake' ? [...flags, '--runtime', 'fake'] : flags
   }
 
-  /** Starts the cluster with the command in a step's guide. */
-  async function start(id = lab.core.steps[0]!): Promise<void> {
-    const { firstTask, readSeeIt } = readStepGuide(lab, id)
+  /** Starts the cluster with the command in the guide of the core's first step. */
+  async function start(): Promise<void> {
+    const { firstTask, readSeeIt } = readStepGuide(lab, lab.core.steps[0]!)
     await cluster.start(...flagsOf(readSeeIt().start ?? firstTask(1)[0]!))
     contentsAtStart = await eventually(async () => {
       const lines = await contents()
@@ -193,14 +193,8 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
       // Without a first task, the cluster starts only under "See it".
       const early = sections.filter((section) => isPrediction(section) && (contentsAtStart || !usesCluster(section)))
       await follow(early)
-      // Only a step with a start command of its own needs another cluster than the one that runs.
-      const ownStart = readSeeIt().start === undefined ? undefined : id
-      if (ownStart && contentsAtStart) {
-        await cluster.command('down')
-        contentsAtStart = undefined
-      }
       await writeStep(id)
-      if (!contentsAtStart) await start(ownStart)
+      if (!contentsAtStart) await start()
 
       const variant = runtime === 'fake' ? readSeeIt().withoutDocker : undefined
       if (variant) await terminal.type([variant], promises.withoutDocker)

@@ -38,14 +38,14 @@ const CALLS_ARE_SPREAD = /^( +\d Socks .*\n){2,8}$/
 
 const TEN_LABELS = 'seq 10 | xargs -P 10 -I N kubectl label configmap prices sock-N=5'
 
-const STATUS = 'npm run cluster -- status'
-const AT_OLD_LEADER = 'ETCDCTL_ENDPOINTS=$OLD etcdctl'
+export const STATUS = 'npm run cluster -- status'
+export const AT_OLD_LEADER = 'ETCDCTL_ENDPOINTS=$OLD etcdctl'
 const NO_ANSWER = /timed out|timeout|deadline exceeded|unable to return a response/i
 const TERM_WITH_TWO_LEADERS = /("raftTerm":\d+\n).*\1/s
 const LEADER_IS_REPLACED = rows([1, /leader .* connected/], [1, /cut off/])
 const TWO_BELIEVE_TO_LEAD = rows([2, /etcd-\d +leader /])
-const LOGS_END_ALIKE = /etcd-1 +\w+ +(\d+ +\d+) .*\netcd-2 +\w+ +\1 .*\netcd-3 +\w+ +\1 /
-const STALE_READ = /^payment-key\nv1\n$/
+export const LOGS_END_ALIKE = /etcd-1 +\w+ +(\d+ +\d+) .*\netcd-2 +\w+ +\1 .*\netcd-3 +\w+ +\1 /
+export const STALE_READ = /^payment-key\nv1\n$/
 const FRESH_READ = /^payment-key\nv2\n$/
 
 /** By the step's id. */
@@ -311,14 +311,6 @@ export const CORE_PROMISES: Readonly<Record<string, StepPromises>> = {
       file: 'raft/read-index.ts',
       edit: printedFirstLine('beginRead'),
       harm: { shows: { [`${AT_OLD_LEADER} get`]: [STALE_READ, STALE_READ, FRESH_READ] } },
-    },
-  },
-  '1.15': {
-    experiment: { shows: { [STATUS]: [/candidate .* cut off/, LOGS_END_ALIKE] } },
-    mistake: {
-      file: 'whole-raft.ts',
-      edit: replacing(/(?<=\bread\(id: string\): void \{)/, 'return this.#host.confirmRead(id, this.#commitIndex);'),
-      harm: { shows: { [`${AT_OLD_LEADER} get`]: STALE_READ } },
     },
   },
 }

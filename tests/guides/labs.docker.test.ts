@@ -38,7 +38,7 @@ const chosen = sample(all, { of: 'pages', only: SAMPLE })
 it('has a promise for each experiment, mistake and variant of the cores, also outside the sample', () => {
   expect(Object.keys(CORE_PROMISES).sort()).toEqual(labs.flatMap(stepsWithSeeIt).sort())
   for (const lab of labs) {
-    expect(stepsWithSeeIt(lab)).toEqual(expect.arrayContaining([...lab.core.steps]))
+    expect(stepsWithSeeIt(lab).sort()).toEqual([...lab.core.steps].sort())
     for (const id of stepsWithSeeIt(lab)) {
       const seeIt = readStepGuide(lab, id).readSeeIt()
       const { mistake, withoutDocker } = CORE_PROMISES[id]!
@@ -91,9 +91,8 @@ function pagesOf(lab: Lab, runtime: Runtime): string[] {
   const extensions = inLearningOrder(lab)
     .map(({ id }) => id)
     .filter((id) => !lab.core.steps.includes(id) && readStepGuide(lab, id).sections.some(({ place }) => isTyped(place)))
-  const withOwnCluster = stepsWithSeeIt(lab).filter((id) => !lab.core.steps.includes(id))
   const longer = runtime === 'docker' ? [readExperiment(lab).place] : []
-  return [...lab.core.steps, ...longer, ...extensions, ...withOwnCluster]
+  return [...lab.core.steps, ...longer, ...extensions]
 }
 
 /** Without those that `whole-steps.docker.test.ts` follows. */

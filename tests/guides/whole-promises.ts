@@ -1,4 +1,5 @@
 /** What the section "See it" of each whole component promises, and the mistake that it invites to. */
+import { AT_OLD_LEADER, LOGS_END_ALIKE, STALE_READ, STATUS } from './core-promises.ts'
 import { replacing } from './edits.ts'
 import { rows } from './promised-outputs.ts'
 import type { Promised } from './second-terminal.ts'
@@ -24,6 +25,11 @@ export const WHOLE_PROMISES: Readonly<Record<string, WholePromises>> = {
     experiment: { shows: { [SHOP]: [/^Error from server/, /shop +4\/4 /] } },
     mistake: replacing(/while \(!raft\.readIndex\(id\)\)[\s\S]*?(?=\} finally)/, ''),
     harm: { shows: { [SHOP]: [/shop +2\/2 /, /shop +4\/4 /] } },
+  },
+  '1.15': {
+    experiment: { shows: { [STATUS]: [/candidate .* cut off/, LOGS_END_ALIKE] } },
+    mistake: replacing(/(?<=\bread\(id: string\): void \{)/, 'return this.#host.confirmRead(id, this.#commitIndex);'),
+    harm: { shows: { [`${AT_OLD_LEADER} get`]: STALE_READ } },
   },
   '2.19': {
     experiment: { shows: { [VISIT]: [/^Socks & Co\. version 2, /, VERSION_1] } },

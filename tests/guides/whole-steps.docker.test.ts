@@ -15,7 +15,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { sample } from '#testing/sampling.ts'
 import { inThisShare } from '#testing/shares.ts'
-import { describeWith } from '#testing/tools.ts'
+import { describeWith, type Tool } from '#testing/tools.ts'
 import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
 import { watchedCluster } from '#tests/testing/watched-cluster.ts'
 import { type Runtime, storesObjects } from './builder.ts'
@@ -25,12 +25,8 @@ import { WHOLE_PROMISES } from './whole-promises.ts'
 
 const SAMPLE = ['3.13 with fake']
 const STEP_LIMIT_MS = 20 * 60_000
-/** A whole Raft runs in the learner's own cluster, so `labs.docker.test.ts` follows it. */
-const WHOLE_RAFT = '1.15'
 
-const steps = readCatalog().flatMap((lab) =>
-  lab.steps.filter(({ id, whole }) => whole && id !== WHOLE_RAFT).map((step) => ({ lab, step })),
-)
+const steps = readCatalog().flatMap((lab) => lab.steps.filter(({ whole }) => whole).map((step) => ({ lab, step })))
 const rounds = (['docker', 'fake'] as const).flatMap((runtime) =>
   steps
     .filter(({ lab, step }) => runtime === 'docker' || !callsDocker(lab, step))
@@ -61,7 +57,9 @@ it('has a mistake that changes the solution for each whole component, also outsi
 })
 
 for (const { lab, step, runtime, title } of rounds.filter(({ title }) => chosen.includes(title))) {
-  describeWith(runtime === 'docker' ? ['docker', 'kubectl'] : ['kubectl'], title, () => {
+  const tools: Tool[] = runtime === 'docker' ? ['docker', 'kubectl'] : ['kubectl']
+  if (readStepGuide(lab, step.id).readSeeItInBook().harm.includes('etcdctl')) tools.push('etcdctl')
+  describeWith(tools, title, () => {
     it('survives the fault, and does harm with the mistake', { timeout: STEP_LIMIT_MS }, () =>
       follow(lab, step, runtime),
     )
