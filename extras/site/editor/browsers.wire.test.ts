@@ -346,6 +346,14 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.cm-activeLine', await editor.text('.report h3'))
   })
 
+  it('refuses the real clock in a whole component, and names what to use', async () => {
+    await page.evaluate('localStorage.clear(); sessionStorage.clear()')
+    await page.goto(addressOf('lab-2.19.html'))
+    await editor.writePart('startApiServer', 'Date.now(); return {};')
+    await editor.run()
+    expect(await editor.text('.report')).toMatch(/Date\.now.* uses real time.*timestamp\(\)/s)
+  })
+
   it('gives the hints of the part that is next, or of the one that fails', async () => {
     hideCompiler()
     await page.evaluate('localStorage.clear()')
