@@ -7,7 +7,6 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import modules from 'node:module'
-import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { handOverCaches } from '#kit/system/hand-over.mjs'
@@ -18,7 +17,7 @@ import { TO_LAB } from '#loading/ways-in.mjs'
 import { installPackages } from './install/install-packages.mjs'
 import { COMMANDS, FOR_MAINTAINERS } from './launch/command-list.mjs'
 import { helpOf, listCommands } from './launch/help.mjs'
-import { problemOfNode } from './launch/node-version.mjs'
+import { refuseOldNode } from './launch/node-version.mjs'
 import { describeStepNumber, describeUnknownFlag } from './launch/test-flags.mjs'
 import { useDockerContext } from './launch/use-docker-context.mjs'
 import { isDryRun, keptFlags, withoutSeparator } from './shell/kept-flags.mjs'
@@ -58,7 +57,7 @@ const isPackage = basename(dirname(root)) === 'node_modules'
 /** Messages name commands as they are typed in a clone on Linux. */
 const renamesCommands = isPackage || isWindowsShell()
 if (renamesCommands) await import('./shell/name-commands.mjs')
-checkNode()
+refuseOldNode()
 if (['', 'help', '--help', '-h'].includes(command)) {
   const hasLab = existsSync(join(root, 'labs', TO_LAB.folder, 'lab.yaml'))
   const hasWaysIn = !isPackage && hasLab && presentCommands().includes('lesson')
@@ -103,7 +102,7 @@ else {
 /** From version 22 on, Node can reuse the code that it has compiled in earlier runs. */
 function keepCompiledCode() {
   const folder = join(root, 'node_modules', '.cache', 'compiled')
-  Reflect.get(modules, 'enableCompileCache')?.(folder)
+  modules.enableCompileCache(folder)
   // For the threads and the processes that the command starts.
   process.env.NODE_COMPILE_CACHE = folder
 }
@@ -127,14 +126,6 @@ async function compiledFile() {
 /** An edition for the classroom has fewer commands. */
 function presentCommands() {
   return COMMANDS.filter((each) => existsSync(join(root, each.file))).map(({ name }) => name)
-}
-
-function checkNode() {
-  const problem = problemOfNode(process.versions.node, process.platform, [root, tmpdir()])
-  if (!problem) return
-  console.error(problem)
-  console.error('Install a current version from your system or https://nodejs.org, then run the command again.')
-  process.exit(1)
 }
 
 function checkKeptFlags() {

@@ -62,7 +62,7 @@ jobs:
           --volume /var/lib/docker --volume /var/lib/containerd --volume /tmp
           --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
           --volume "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro"
-          node:24-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $ARGUMENTS"
+          node:26-bookworm bash -c "cp -r /checkout /kit && /kit/.ci/run $ARGUMENTS"
   # Its result can change without a commit, so pull requests do not run it.
   newest:
     if: >-

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: .ci/portable
   # A job of its own, because the site can wait only for a whole job, and not for one entry of a matrix.
@@ -35,19 +35,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-          cache: npm
-      - run: .ci/portable
-  # The oldest version that `engines` in package.json allows.
-  oldest-node:
-    if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 20.19.0
+          node-version: 26
           cache: npm
       - run: .ci/portable
   # On the runner's own engine, which is newer than Debian's.
@@ -59,7 +47,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The runner's own kubectl has another version than the recordings.
       - uses: azure/setup-kubectl@v5
@@ -84,7 +72,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: azure/setup-kubectl@v5
         with:
@@ -105,7 +93,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci --omit=dev --ignore-scripts
       - run: npm run site -- --out "$RUNNER_TEMP/site"

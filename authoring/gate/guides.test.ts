@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { COMMANDS } from '#cli/launch/command-list.mjs'
 import { helpOf } from '#cli/launch/help.mjs'
-import { isSupported, SUPPORTED } from '#cli/launch/node-version.mjs'
+import { OLDEST_NODE } from '#cli/launch/node-version.mjs'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { guideSection, readCatalog } from '#course/catalog.ts'
@@ -143,26 +143,14 @@ describe('the other pages', () => {
   })
 })
 
-describe('the oldest supported versions of Node', () => {
-  const { engines } = JSON.parse(packageJson) as { engines: { node: string } }
-  const oldest = engines.node.match(/\d+\.\d+/g)!
-
-  it('are the same in package.json and in the check that each command makes', () => {
-    for (const version of oldest) {
-      const [major = 0, minor = 0] = version.split('.').map(Number)
-      expect(isSupported(`${version}.0`)).toBe(true)
-      expect(isSupported(`${major}.${minor - 1}.0`)).toBe(false)
-      expect(SUPPORTED).toContain(version)
-    }
+describe('the oldest version of Node that the commands accept', () => {
+  it('is that of package.json', () => {
+    expect(JSON.parse(packageJson)).toMatchObject({ engines: { node: `>=${OLDEST_NODE}` } })
   })
 
-  it.each(['README.md', 'docs/compatibility.md', 'cli/edition/files/README.md'])(
-    'are the same in package.json and in %s',
-    (page) => {
-      const [line = ''] = /need (?:only )?Node\b.*\d.*/.exec(readFileSync(join(root, page), 'utf8')) ?? []
-      expect(line.match(/\d+\.\d+/g)?.sort()).toEqual(oldest)
-    },
-  )
+  it.each(['README.md', 'docs/compatibility.md', 'cli/edition/files/README.md'])('is that of %s', (page) => {
+    expect(readFileSync(join(root, page), 'utf8')).toContain(`Node ${OLDEST_NODE} or newer`)
+  })
 })
 
 describe('the README', () => {

@@ -3,7 +3,7 @@
 #   docker build -f checker/cluster/Dockerfile -t registry.example.com/checker:1 .
 #
 # A submission's container has the packages, but an empty folder in place of /kit, where tests and solutions are.
-ARG BASE=node:24-slim
+ARG BASE=node:26-slim
 FROM $BASE
 COPY node_modules /node_modules
 COPY package.json package-lock.json tsconfig.json /kit/

@@ -105,7 +105,7 @@ export class SimulatedCluster {
 
   async *#watch({ path, query }: ApiCall, signal: AbortSignal): ReturnType<Transport['watch']> {
     await this.#maybeFail(signal)
-    for (let next = Number(query?.resourceVersion); !signal.aborted; ) {
+    for (let next = Number(query?.resourceVersion); !signal.aborted;) {
       if (this.#isAway()) throw new ConnectionError('the watch broke')
       const change = this.#history[next]
       if (!change) await new Promise<void>((resolve) => this.#wakeWatches.add(resolve))

@@ -97,9 +97,7 @@ describe.each(sampledForms)('the package from $form', ({ form, install }) => {
 
   describe('with the files of docs/operators.md', { skip: form !== 'a tarball' }, () => {
     let project: string
-    // With the startup snapshot that CI names in this variable, Node's test runner would ignore its flags.
-    const env = { ...process.env, NODE_OPTIONS: undefined }
-    const node = async (...args: string[]) => (await run(process.execPath, args, { cwd: project, env })).stdout
+    const node = async (...args: string[]) => (await run(process.execPath, args, { cwd: project })).stdout
 
     beforeAll(() => {
       // From here, Node finds the installed package as it finds a dependency.

@@ -19,7 +19,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { writeFiles } from '#tests/testing/small-repository.ts'
-import { isSupported, problemOfNode } from '../launch/node-version.mjs'
 import { libcOfMachine } from './native-packages.mjs'
 
 const WANTED = { '': { dependencies: {} }, 'node_modules/@some/tool': { version: '2.0.0', integrity: 'sha512-' } }
@@ -267,17 +266,4 @@ it.runIf(process.platform !== 'win32')('under yarn, npm installs the packages, o
   expect(install('online', yarn)).toMatchObject({ status: 1, stderr: expect.stringContaining('Use npm') })
   writeFileSync(join(root, 'npm'), `#!/bin/sh\nexec '${process.execPath}' '${root}/npm.js'\n`, { mode: 0o755 })
   expect(install('online', yarn)).toMatchObject({ status: 0 })
-})
-
-it('only versions of Node that can load the packages are accepted', () => {
-  const versions = ['18.20.8', '20.18.3', '20.19.0', '21.7.3', '22.0.0', '22.11.0', '22.12.0', '24.0.0', '26.1.0']
-  expect(versions.filter(isSupported)).toEqual(['20.19.0', '22.12.0', '24.0.0', '26.1.0'])
-})
-
-it('refuses the versions of Node that cannot delete in a folder with an accent, and only there', () => {
-  const versions = ['22.22.0', '23.0.0', '24.13.0', '24.13.1', '24.15.0']
-  const refused = (platform: string, folder: string) =>
-    versions.filter((version) => problemOfNode(version, platform, ['C:/kit', folder]))
-  expect(refused('win32', 'C:/Users/José')).toEqual(['23.0.0', '24.13.0'])
-  expect([...refused('win32', 'C:/Users/Ann'), ...refused('linux', '/home/josé')]).toEqual([])
 })

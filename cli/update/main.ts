@@ -1,7 +1,10 @@
 /** The program that `take-version.mjs` starts inside the new version: `main.ts <folder of the clone> <commit>`. */
+import { refuseOldNode } from '../launch/node-version.mjs'
 import { GitError } from './repository.ts'
 import { NotNow, update } from './update.ts'
 
+// An earlier version may run on a Node that is too old for this one.
+refuseOldNode()
 const [root = '', target = ''] = process.argv.slice(2)
 try {
   update(root, target, (line) => console.log(line))

@@ -20,7 +20,7 @@ export function toEditable(bytes: Buffer): string {
   const marked = UTF_16[bytes.toString('hex', 0, 2)]
   if (marked || isUtf8(bytes)) return new TextDecoder(marked).decode(bytes)
   let text = ''
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = SEQUENCE_LENGTHS.find((each) => isUtf8(bytes.subarray(at, at + each)))
     text += length ? bytes.toString('utf8', at, at + length) : String.fromCharCode(ESCAPE_BASE + bytes[at]!)
     at += length ?? 1

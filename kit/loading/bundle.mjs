@@ -26,7 +26,7 @@ const COMMON = { ...WITHOUT_EDITOR_PATHS, bundle: true, legalComments: 'none', l
 
 /** @type {Record<Sources['runsIn'], import('esbuild').BuildOptions>} */
 export const SETTINGS = {
-  node: { ...COMMON, platform: 'node', format: 'esm', target: 'node20' },
+  node: { ...COMMON, platform: 'node', format: 'esm', target: 'node26' },
   page: { ...COMMON, platform: 'browser', format: 'iife', target: 'es2022' },
 }
 

@@ -11,8 +11,6 @@ import { replaceFile } from '#kit/system/files.mjs'
 import { testRunFolder } from './test-run-folder.mjs'
 
 const require = modules.createRequire(import.meta.url)
-/** Older versions run hooks in a thread of their own, which loads this file again. Newer ones warn of that. */
-const RUNS_IN_THIS_THREAD = Number.parseInt(process.versions.node, 10) >= 24
 
 let isRegistered = false
 /** @type {import('./component-sources.ts').OwnFiles | undefined} */
@@ -24,21 +22,12 @@ let compileOwnModule
 export async function registerHook(mine) {
   if (!isRegistered) {
     const runFolder = testRunFolder()
-    // The types are those of Node 20.
-    if (runFolder) Reflect.get(modules, 'enableCompileCache')?.(join(runFolder, 'code'))
-    if (RUNS_IN_THIS_THREAD) Reflect.get(modules, 'registerHooks')({ resolve, load })
-    else modules.register(import.meta.url)
+    if (runFolder) modules.enableCompileCache(join(runFolder, 'code'))
+    modules.registerHooks({ resolve, load })
     isRegistered = true
   }
   if (!mine) return
-  // In a second step, because the code that finds the learner's files is TypeScript itself.
-  if (RUNS_IN_THIS_THREAD) await initialize(mine)
-  else modules.register(import.meta.url, { data: mine })
-}
-
-/** @param {string | undefined} mine */
-export async function initialize(mine) {
-  if (!mine) return
+  // Only now, because the code that finds the learner's files is TypeScript itself.
   const { findOwnFiles } = await import('./component-sources.ts')
   compileOwnModule = (await import('./compile-own-code.ts')).compileOwnModule
   try {
@@ -48,15 +37,15 @@ export async function initialize(mine) {
   }
 }
 
-/** @type {import('node:module').ResolveHook} */
-export function resolve(specifier, context, nextResolve) {
+/** @type {import('node:module').ResolveHookSync} */
+function resolve(specifier, context, nextResolve) {
   const importer = own && context.parentURL?.startsWith('file:') ? fileURLToPath(context.parentURL) : undefined
   const file = own?.resolve(specifier, importer)
   return nextResolve(file === undefined ? specifier : pathToFileURL(file).href, context)
 }
 
-/** @type {import('node:module').LoadHook} */
-export function load(url, context, nextLoad) {
+/** @type {import('node:module').LoadHookSync} */
+function load(url, context, nextLoad) {
   if (!/^file:.*\.m?ts(\?|$)/.test(url)) return nextLoad(url, context)
   const filePath = fileURLToPath(url)
   const text = own?.load(filePath) ?? readFileSync(filePath, 'utf8')

@@ -28,13 +28,10 @@ if (script.cachedDataRejected !== false) saveCacheLater()
 mapStackTraces(readFileSync(`${bundleFile}.map`))
 await script.runInThisContext()(require, import.meta.url)
 
-/**
- * The clusters of a run of `npm test` share their compiled code. An older Node cannot do that, because its stack traces
- * would name the bundle that was compiled first.
- */
+/** The clusters of a run of `npm test` share their compiled code. */
 function placeOfCache() {
   const runFolder = process.env.TEST_RUN_FOLDER
-  if (!runFolder || Number.parseInt(process.versions.node, 10) < 24) return bundleFile.replace(/\.js$/, '.cache')
+  if (!runFolder) return bundleFile.replace(/\.js$/, '.cache')
   return resolve(runFolder, `${basename(bundleFile, '.js')}-${bundle.length}.cache`)
 }
 

@@ -6,8 +6,7 @@ import { setFlagsFromString } from 'node:v8'
 
 /** V8 renames its flags now and then, and Node refuses one that it does not know. So other versions get none. */
 const LATE_OPTIMIZATION_BY_VERSION: Readonly<Record<number, readonly string[]>> = {
-  20: ['--interrupt-budget=1000000'],
-  24: ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'],
+  26: ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'],
 }
 const LATE_OPTIMIZATION = LATE_OPTIMIZATION_BY_VERSION[Number.parseInt(process.versions.node, 10)] ?? []
 

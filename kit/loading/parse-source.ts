@@ -30,7 +30,7 @@ export interface ParseOptions {
 export type Visitors = { readonly [Type in Node['type']]?: (node: Extract<Node, { type: Type }>) => void }
 
 /** TypeScript, with the newer syntax that our compilers accept, too. */
-const PLUGINS: ParserPlugin[] = ['typescript', 'decorators', 'decoratorAutoAccessors', 'deprecatedImportAssert']
+const PLUGINS: ParserPlugin[] = ['typescript', 'decorators', 'decoratorAutoAccessors']
 /** Babel also reports these errors of types. Our compilers run such code, and its tree is complete. */
 const ERRORS_OF_TYPES = ['OverrideNotInSubClass', 'NonAbstractClassHasAbstractMethod', 'PatternIsOptional']
 const ERRORS_OF_NAMES = [

@@ -2,8 +2,8 @@
  * Bundles the programs of a cluster. Eleven processes that each compile TypeScript would take the first seconds of a
  * cluster's life.
  *
- * A bundle is a script that consists of one function, because Node 20 can keep the compiled code of a script, but not
- * that of a module. `launcher.mjs` calls the function.
+ * A bundle is a script that consists of one function, because `launcher.mjs` decides when V8's compiled code is kept,
+ * and `node:vm` offers that only for scripts. The launcher calls the function.
  */
 
 import { readFileSync } from 'node:fs'

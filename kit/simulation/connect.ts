@@ -102,7 +102,7 @@ export function createConnect(wiring: ClusterWiring, purpose = 'connections'): C
     const { protocol } = first
     const walks: Walk[] = []
     let packet = first
-    for (let here = machine; ; ) {
+    for (let here = machine; ;) {
       const way = walk(here, packet)
       walks.push(way)
       if (way.outcome !== 'forwarded') return { outcome: way.outcome === 'dropped' ? 'timeout' : 'refused', walks }

@@ -86,6 +86,8 @@ describe('@kubernetes/client-node', () => {
     expect(await core.readNamespacedPodLog({ namespace, name: 'web', tailLines: 1 })).toBe('three\n')
 
     const logs = collectText(new PassThrough())
+    // After an abort, the library leaves the error of its own stream unhandled.
+    logs.stream.on('pipe', (source) => source.on('error', () => {}))
     const following = await new k8s.Log(config).log(namespace, 'web', 'main', logs.stream, { follow: true })
     await expect.poll(logs.text).toMatch(/^one\ntwo\nthree\nmore\n/)
     following.abort()

@@ -2,7 +2,7 @@
  * What holds for every input of the parsers and patches. A failure prints its seed and the smallest input; SEED=… tries
  * others.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { patchSchemaOf } from '#apiserver/given/patch/patch-schema.ts'
 import { applyMergePatch, type JsonMap } from '#apiserver/patch/merge-patch.ts'

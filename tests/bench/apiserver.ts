@@ -251,7 +251,7 @@ async function measureCustomResources(
   await measureRate(context, server, { what: 'merge-patch custom object', clients: 16, operate: patch })
 
   const what = `a page of ${PAGE} of ${many}${server.where}`
-  for (let token: string | undefined = ''; token !== undefined; ) {
+  for (let token: string | undefined = ''; token !== undefined;) {
     context.signal.throwIfAborted()
     const startMs = performance.now()
     const page: Buffer = await pool.send(0, 'GET', `${WIDGETS}?limit=${PAGE}&continue=${encodeURIComponent(token)}`)

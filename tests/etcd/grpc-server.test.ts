@@ -211,7 +211,7 @@ describe('connections', () => {
     const socket: Socket = connectSocket(port, '127.0.0.1')
     undos.push(() => socket.destroy())
     const received: Buffer[] = []
-    socket.on('data', (bytes) => received.push(bytes))
+    socket.on('data', (bytes: Buffer) => received.push(bytes))
     socket.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')
     socket.write(Buffer.from(hex.replaceAll(' ', ''), 'hex'))
     await new Promise((resolve) => socket.once('close', resolve))

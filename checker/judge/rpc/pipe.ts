@@ -59,7 +59,7 @@ export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes 
       // Another pipe may use the same file descriptors in the meantime.
       if (closed) throw new Error('the pipe is closed')
       const bytes = Buffer.from(`${text}\n`)
-      for (let sent = 0; sent < bytes.length; ) sent += writeSync(output, bytes, sent)
+      for (let sent = 0; sent < bytes.length;) sent += writeSync(output, bytes, sent)
     },
     receive() {
       if (rest.length === 0) {
@@ -71,7 +71,7 @@ export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes 
       }
       const parts: Buffer[] = []
       let length = 0
-      for (let bytes = rest; ; ) {
+      for (let bytes = rest; ;) {
         const end = bytes.indexOf(NEWLINE)
         if (end >= 0) {
           parts.push(bytes.subarray(0, end))

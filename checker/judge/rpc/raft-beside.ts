@@ -43,7 +43,7 @@ export class RaftBeside {
   #handleInAdvance(rounds: number, answers: string[]): void {
     try {
       // Without a status, the simulation asks for it first.
-      for (let left = rounds; left > 0 && this.#told !== ''; ) {
+      for (let left = rounds; left > 0 && this.#told !== '';) {
         if (this.#readies.length > 0) {
           answers.push(this.advance(0))
           left--

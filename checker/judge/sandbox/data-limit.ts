@@ -12,7 +12,7 @@ export function dataLimitBytes(): number {
 
 let codeBytes: number | undefined
 
-/** From Node 24 on, half a gigabyte of addresses for compiled code is writable from the start. Linux counts it as data, used or not. */
+/** In Node, half a gigabyte of addresses for compiled code is writable from the start. Linux counts it as data, used or not. */
 function spaceForCode(): number {
   codeBytes ??= [...readFileSync('/proc/self/maps', 'utf8').matchAll(/^(\w+)-(\w+) rwxp/gm)]
     .map(([, from = '', to = '']) => Number.parseInt(to, 16) - Number.parseInt(from, 16))

@@ -2,7 +2,7 @@
  * What has happened in a class: who wrote what, how it was handed in, and what the teacher decided. The true grade
  * follows from this story and from docs/grading-reference.md, so this file imports nothing from the checker.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 export const STEPS = {
   '3.1': { points: 10, files: ['queue.ts'] },

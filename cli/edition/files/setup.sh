@@ -2,10 +2,10 @@
 # Gradescope runs this once, as root, when it builds the image in which submissions are graded.
 set -euo pipefail
 autograder=${AUTOGRADER:-/autograder}
-downloads=${NODE_DOWNLOADS:-https://nodejs.org/dist/latest-v24.x}
+downloads=${NODE_DOWNLOADS:-https://nodejs.org/dist/latest-v26.x}
 
 # The system's own Node may be missing or too old.
-if ! node -e 'const [major, minor] = process.versions.node.split("."); process.exit(major >= 24 || (major == 22 && minor >= 12) || (major == 20 && minor >= 19) ? 0 : 1)'; then
+if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
   case $(uname -m) in aarch64) cpu=arm64 ;; *) cpu=x64 ;; esac
   cd "$(mktemp -d)"
   curl -fsSLO "$downloads/SHASUMS256.txt"

@@ -80,7 +80,7 @@ export async function serveIncident(run: Run, kitVersion: string, onReady: () =>
       isOpen = false
     })
 
-  for (let tickedMs = Date.now(), savedMs = tickedMs; isOpen && tickedMs - askedMs < END_AFTER_MS; ) {
+  for (let tickedMs = Date.now(), savedMs = tickedMs; isOpen && tickedMs - askedMs < END_AFTER_MS;) {
     const isPaused = tickedMs - askedMs > PAUSE_AFTER_MS || leftMs() <= 0
     await sleep(TICK_MS)
     const passedMs = Math.max(0, Math.min(Date.now() - tickedMs, MAX_TICK_MS))

@@ -79,7 +79,7 @@ function createLanguageService(sources: ReadonlyMap<string, string>, roots: read
   const service = ts.createLanguageService({
     getCompilationSettings: () => options,
     getCurrentDirectory: () => '/',
-    getDefaultLibFileName: () => `/${LIB_FOLDER}/lib.es2023.d.ts`,
+    getDefaultLibFileName: () => `/${LIB_FOLDER}/lib.es2025.d.ts`,
     getScriptFileNames: () => [...included].filter((name) => files.has(name)),
     getScriptVersion: (name) => String(files.get(name)?.version),
     getScriptSnapshot: (name) => (files.has(name) ? ts.ScriptSnapshot.fromString(files.get(name)!.text) : undefined),
@@ -142,7 +142,7 @@ function createLanguageService(sources: ReadonlyMap<string, string>, roots: read
 function compilerOptions(imports: ImportPatterns): ts.CompilerOptions {
   const learners = (target: string) => target.slice(1).replace(/^\/solutions\/([^/]+)/, '/labs/$1/src')
   return {
-    target: ts.ScriptTarget.ES2023,
+    target: ts.ScriptTarget.ES2025,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     paths: Object.fromEntries(Object.entries(imports).map(([pattern, target]) => [pattern, [learners(target)]])),

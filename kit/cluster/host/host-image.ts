@@ -13,7 +13,7 @@ import { engineAddress } from '../engine/engine-place.ts'
 import { tarStream } from '../images/root-filesystem.ts'
 
 export const HOST_IMAGE = 'brain-and-muscle/host:1'
-const DEFAULT_BASE_IMAGE = 'node:24-bookworm-slim'
+const DEFAULT_BASE_IMAGE = 'node:26-bookworm-slim'
 const PACKAGES = 'iptables nftables conntrack busybox-static ca-certificates'
 /** A base image that has the programs needs no network. */
 const INSTALL =

@@ -42,7 +42,7 @@ export async function openFileDisk(
 
 function parseLines(lines: Buffer, path: string): DiskRecord[] {
   const records: DiskRecord[] = []
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const end = lines.indexOf('\n', at)
     try {
       records.push(JSON.parse(lines.toString('utf8', at, end)))

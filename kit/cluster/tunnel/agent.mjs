@@ -67,10 +67,11 @@ server.on('session', (session) => {
   session.on('ping', () => (ticksWithoutPing = 0))
   session.on('close', () => process.exit())
 })
-server.on('stream', (stream, headers) => {
+server.on('stream', (/** @type {Stream} */ stream, headers) => {
   stream.on('error', () => {})
   const order = JSON.parse(decodeURIComponent(String(headers.order)))
   if (headers[':path'] === '/connect') connectTo(stream, order)
   else run(stream, order)
 })
+// @ts-expect-error: Node joins a pair of its own streams, too, but its types know only those of the web.
 server.emit('connection', Duplex.from({ readable: process.stdin, writable: process.stdout }))

@@ -88,6 +88,7 @@ function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise
   const errorOutput = new PassThrough().on('data', (text) => (errors = `${errors}${text}`.slice(-MAX_KEPT_ERRORS)))
   docker.modem.demuxStream(socket, output, errorOutput)
   const session = connect('http://agent', {
+    // @ts-expect-error: Node joins a pair of its own streams, too, but its types know only those of the web.
     createConnection: () => Duplex.from({ readable: output, writable: socket }),
     maxSessionMemory: MAX_SESSION_MEMORY_MIB,
   })

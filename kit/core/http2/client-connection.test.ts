@@ -16,7 +16,7 @@ describe('an HTTP/2 connection', () => {
 
   async function connectTo(onStream: (stream: ServerHttp2Stream, body: Buffer) => void, settings: Settings = {}) {
     const server = createServer({ settings })
-    server.on('stream', (stream) => {
+    server.on('stream', (stream: ServerHttp2Stream) => {
       const chunks: Buffer[] = []
       stream.on('error', () => {})
       stream.on('data', (chunk: Buffer) => chunks.push(chunk))

@@ -50,7 +50,7 @@ describe('a gRPC channel', () => {
   beforeAll(async () => {
     server = createServer()
     server.on('session', (session) => sessions.push(session))
-    server.on('stream', (stream, headers) => {
+    server.on('stream', (stream: ServerHttp2Stream, headers) => {
       streams.push(stream)
       stream.on('error', () => {})
       behaviours[String(headers[':path'])]!(stream)
@@ -269,7 +269,7 @@ describe('a gRPC channel', () => {
   it('works over Unix sockets', async () => {
     const path = join(tmpdir(), `grpc-channel-${process.pid}.sock`)
     const local = createServer()
-    local.on('stream', (stream) => behaviours['/echo']!(stream))
+    local.on('stream', (stream: ServerHttp2Stream) => behaviours['/echo']!(stream))
     await once(local.listen(path), 'listening')
     const near = open({ address: `unix://${path}` })
     expect((await near.call('/echo', Buffer.from('near'), SOON())).toString()).toBe('near')

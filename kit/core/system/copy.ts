@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs'
 import { basename } from 'node:path'
 import { isJunk } from './junk-files.ts'
 
-/** Copies a file or a whole folder. Without a filter, `cpSync` of Node 22 on Windows would crash at an accent in the path. */
+/** Copies a file or a whole folder. */
 export function copyWithoutJunk(from: string, to: string): void {
   cpSync(from, to, { recursive: true, filter: (path) => !isJunk(basename(path)) })
 }

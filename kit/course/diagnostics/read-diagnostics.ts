@@ -7,10 +7,10 @@ import type { Remark } from './remark.ts'
 
 /** Node's own types are not loaded. A Worker has the same globals, as far as lessons use them. */
 const OPTIONS: ts.CompilerOptions = {
-  target: ts.ScriptTarget.ES2023,
+  target: ts.ScriptTarget.ES2025,
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
-  lib: ['lib.es2023.d.ts', 'lib.webworker.d.ts'],
+  lib: ['lib.es2025.d.ts', 'lib.webworker.d.ts'],
   types: [],
   noEmit: true,
   allowImportingTsExtensions: true,
@@ -48,7 +48,7 @@ export function readProgram(
       if (!parsed.has(name) && fileExists(name)) parsed.set(name, ts.createSourceFile(name, readFile(name)!, options))
       return parsed.get(name)
     },
-    getDefaultLibFileName: () => `${libFolderInMemoryPath}/lib.es2023.d.ts`,
+    getDefaultLibFileName: () => `${libFolderInMemoryPath}/lib.es2025.d.ts`,
     getCurrentDirectory: () => root,
     getCanonicalFileName: (name) => name,
     getNewLine: () => '\n',

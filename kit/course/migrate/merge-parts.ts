@@ -150,7 +150,7 @@ class Merge {
   /** Removes declarations that nothing in the file uses, or that others now provide. */
   #removeUnneeded(): void {
     const needed = new Set<SourcePart>()
-    for (let size = -1; size !== needed.size; ) {
+    for (let size = -1; size !== needed.size;) {
       size = needed.size
       const texts = [...this.#kept, ...this.#taken, ...[...needed].map((part) => this.#sourceText(part))]
       for (const { part } of this.#gone) {

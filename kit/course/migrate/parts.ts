@@ -124,7 +124,8 @@ class Reader {
 const FORMAT = new Set(['start', 'end', 'raw', 'loc', 'extra'])
 
 function withoutFormat(field: string, value: unknown): unknown {
-  return FORMAT.has(field) ? undefined : value
+  if (FORMAT.has(field)) return undefined
+  return typeof value === 'bigint' ? `${value}n` : value
 }
 
 /** Letters and signs only: lines may be broken elsewhere, and begin with stars. */

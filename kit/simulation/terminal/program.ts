@@ -44,7 +44,7 @@ export function findProgram(
   words: readonly string[],
 ): { name: string; program: Program; args: Args } {
   let [name = '', ...rest] = withoutAlias(words)
-  for (let at = 0; at < rest.length; ) {
+  for (let at = 0; at < rest.length;) {
     const word = rest[at]!
     if (nextWords(programs, name).includes(word)) name += ` ${rest.splice(at, 1)}`
     // These flags may stand between the words of a name.

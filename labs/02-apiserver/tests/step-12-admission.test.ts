@@ -330,7 +330,7 @@ describe('a range of numbers', () => {
       const random = randomFor(context)
       let bitmap: Uint8Array = new Uint8Array(13)
       const given: number[] = []
-      for (let offset = freeOffset(bitmap, 100, random.next()); offset !== undefined && given.length < 200; ) {
+      for (let offset = freeOffset(bitmap, 100, random.next()); offset !== undefined && given.length < 200;) {
         given.push(offset)
         bitmap = withOffset(bitmap, offset, true)
         offset = freeOffset(bitmap, 100, random.next())

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, connect as dial, type Socket } from 'node:net'
-import { Duplex, PassThrough } from 'node:stream'
+import { Duplex, duplexPair } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { constants, createDeflate } from 'node:zlib'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -241,7 +241,7 @@ describe('a session', () => {
     const syn = (id: number): Frame => ({ type: 'syn-stream', id, headers: {}, fin: false })
     const seen: Frame[] = []
     const reader = new FrameReader()
-    near.on('data', (chunk) => seen.push(...reader.read(chunk)))
+    near.on('data', (chunk: Buffer) => seen.push(...reader.read(chunk)))
     near.write(frames(syn(3), syn(1), syn(4), { type: 'data', id: 9, bytes: Buffer.from('x'), fin: false }))
     await expect.poll(() => seen.length).toBe(4)
     expect(seen.map((frame) => [frame.type, 'id' in frame && frame.id, 'status' in frame && frame.status])).toEqual([
@@ -256,7 +256,7 @@ describe('a session', () => {
     const [near, far] = await sockets()
     const session = new SpdySession(far, { isServer: true })
     const said: Buffer[] = []
-    near.on('data', (chunk) => said.push(chunk))
+    near.on('data', (chunk: Buffer) => said.push(chunk))
     near.write('\x80\x02GET / HTTP/1.1\r\n\r\n')
     await session.closed
     await expect
@@ -286,7 +286,7 @@ describe('a session', () => {
       for (let changes = random.below(5); changes > 0; changes--) sent[random.below(sent.length)] = random.below(256)
       const connection = new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() })
       const session = new SpdySession(connection, { isServer: true, onStream: (stream) => stream.resume() })
-      for (let start = 0; start < sent.length; ) {
+      for (let start = 0; start < sent.length;) {
         const end = start + 1 + random.below(500)
         connection.emit('data', sent.subarray(start, end))
         start = end
@@ -298,10 +298,7 @@ describe('a session', () => {
   })
 
   it('works over any stream of bytes, not only over sockets', async () => {
-    const there = new PassThrough()
-    const back = new PassThrough()
-    const near = Duplex.from({ writable: there, readable: back })
-    const far = Duplex.from({ writable: back, readable: there })
+    const [near, far] = duplexPair()
     const client = new SpdySession(near, { isServer: false })
     const server = new SpdySession(far, { isServer: true, onStream: (stream) => stream.pipe(stream) })
     const stream = client.openStream({})

@@ -7,7 +7,7 @@ const process = {
   env: {},
   argv: [],
   platform: 'linux',
-  version: 'v20.19.0',
+  version: 'v26.0.0',
   versions: { node: '20.19.0' },
   cwd: () => '/',
   on() {},

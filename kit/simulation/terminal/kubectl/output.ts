@@ -91,7 +91,7 @@ function fillTemplate(pieces: readonly string[], value: unknown): string {
     else if (!action.startsWith('range ')) text += valuesAt(action, value).map(plain).join(' ')
     else {
       const start = at + 1
-      for (let depth = 1; depth > 0 && ++at < pieces.length; )
+      for (let depth = 1; depth > 0 && ++at < pieces.length;)
         depth += Number(/^\{\s*range /.test(pieces[at]!)) - Number(/^\{\s*end\s*\}/.test(pieces[at]!))
       for (const item of valuesAt(action.slice('range '.length), value))
         text += fillTemplate(pieces.slice(start, at), item)

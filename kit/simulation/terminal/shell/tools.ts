@@ -130,7 +130,7 @@ async function grep(args: Args, io: Io): Promise<number> {
     if (count++ > 0 && after + before > 0 && skipped.length > before) print('--')
     for (const earlier of skipped.slice(Math.max(0, skipped.length - before))) print(earlier)
     if (!args.has('o')) print(line)
-    else for (matcher.reset(); matcher.find(); ) print(matcher.group() ?? '')
+    else for (matcher.reset(); matcher.find();) print(matcher.group() ?? '')
     if (args.has('q')) break
     left = after
     skipped = []

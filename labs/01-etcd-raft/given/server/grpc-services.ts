@@ -78,7 +78,7 @@ function snapshotCall(engine: Engine) {
     const pieces = snapshotPieces(engine)
     const send = async () => {
       try {
-        for (let isDrained = true; isDrained; ) {
+        for (let isDrained = true; isDrained;) {
           const { done, value } = await pieces.next()
           if (done) return call.end()
           isDrained = call.write(value)

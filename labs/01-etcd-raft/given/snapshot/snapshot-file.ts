@@ -81,7 +81,7 @@ export async function checkSnapshot(disk: Disk, path: string): Promise<void> {
 
 async function* payloadsOf(file: DiskFile, path: string): AsyncGenerator<Uint8Array> {
   let chunkBytes = CHUNK_BYTES
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const chunk = await file.read(position, chunkBytes)
     if (chunk.length === 0) return
     const reading = readRecords(chunk)

@@ -120,7 +120,7 @@ function* linePiecesOf(type: WatchStreamEvent['type'], object: ApiObject): Gener
   const text = jsonText(object)
   if (text.length <= PIECE_LENGTH) return yield eventLine(type, object)
   yield `{"type":"${type}","object":`
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     let end = start + PIECE_LENGTH
     // The two halves of a character outside of the basic plane must stay together.
     if (/[\ud800-\udbff]/.test(text.charAt(end - 1))) end -= 1

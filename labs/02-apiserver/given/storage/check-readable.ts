@@ -12,7 +12,7 @@ const PAGE_SIZE = 500
 export async function checkReadable(store: KeyValueStore, prefix: string): Promise<void> {
   const { from, to } = prefixRange(prefix)
   try {
-    for (let next: string | undefined = from; next !== undefined; ) {
+    for (let next: string | undefined = from; next !== undefined;) {
       const { kvs, count } = await store.range({ from: next, to, limit: PAGE_SIZE })
       const last: string | undefined = kvs.at(-1)?.key
       next = count > kvs.length && last !== undefined && last >= next ? `${last}\0` : undefined

@@ -30,7 +30,7 @@ export function fieldsOfPath(path: string): readonly string[] | undefined {
 
 function stepsOf(path: string): Step[] {
   const steps: Step[] = []
-  for (let at = 0; at < path.length; ) {
+  for (let at = 0; at < path.length;) {
     STEP.lastIndex = at
     const match = STEP.exec(path)
     if (!match) throw new Error(`cannot read the JSONPath ${path} from character ${at}`)
