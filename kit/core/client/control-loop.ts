@@ -13,12 +13,14 @@ import { pause } from '../contracts/clock.ts'
 import type { Context } from '../contracts/component-context.ts'
 import { withUncountedWatches } from '../contracts/component-end.ts'
 import { describeError, noteFailure } from '../contracts/log.ts'
+import { deepFreeze } from '../deep-freeze.ts'
 import { startListWatch } from './list-watch.ts'
 
 export interface ControlLoop {
   /**
    * Lists and watches. Resolves after the first list, with a function that returns the cached objects. Do not change
-   * them. The cache lags behind the API server, also behind your own writes, and each cache lags by another time.
+   * them: they are frozen. The cache lags behind the API server, also behind your own writes, and each cache lags by
+   * another time.
    */
   cache<T>(resource: Resource, selection?: ListOptions): Promise<() => Stored<T>[]>
   /**
@@ -48,7 +50,7 @@ export function createControlLoop({ client, clock, log, signal }: Context): Cont
     const copy = startListWatch<T>({ client: watcher, clock, log, resource, handlers, ...selection })
     signal.addEventListener('abort', () => copy.stop())
     await copy.synced
-    return () => [...copy.list()]
+    return () => copy.list().map(deepFreeze)
   }
 
   async function run(pass: () => Promise<void>): Promise<void> {
