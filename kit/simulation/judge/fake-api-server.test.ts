@@ -1,8 +1,10 @@
 /** The API server of the scenes serves what the small API server serves. */
 import { expect, it } from 'vitest'
+import { SMALL_KINDS } from '#apiserver/given/small/kinds.ts'
 import type { ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { SELECTABLE_FIELDS } from './fake-api-server.ts'
 import { FakeCluster } from './fake-cluster.ts'
 import { Judge } from './judge.ts'
 
@@ -35,4 +37,13 @@ it('has the Events of the core group only', async () => {
   expect(cluster.list(resources.coreEvents)).toHaveLength(1)
   const { error } = await send((client) => client.create(resources.events, event))
   expect(error).toMatchObject({ reason: 'NotFound' })
+})
+
+it('selects only by the fields by which a cluster selects', async () => {
+  for (const [kind, fields] of Object.entries(SELECTABLE_FIELDS)) {
+    const row = SMALL_KINDS.find(({ resource }) => resource.kind === kind)!
+    expect(Object.keys(row.selectableFields?.({}) ?? {}), kind).toEqual(fields)
+  }
+  const listing = send((client) => client.list(resources.pods, { fieldSelector: 'metadata.deletionTimestamp=' }))
+  await expect(listing).rejects.toThrow('A field selector cannot name metadata.deletionTimestamp')
 })

@@ -3,6 +3,7 @@
  * requests that the small API server of lab 2 answers, and fails the scene for any other. Its faults can hit a single
  * kind or request.
  */
+import { parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
 import { SMALL_RESOURCES, SMALL_SUBRESOURCES } from '#kit/api/small-resources.ts'
@@ -16,6 +17,7 @@ import { type SimStore, storeName } from '#simulators/api-server/store.ts'
 import { follow } from '#simulators/api-server/watch.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
+import type { ServedWrite } from './describe-moment.ts'
 import type { Caller, Judge } from './judge.ts'
 
 /** A request of the learner's code. */
@@ -43,6 +45,26 @@ export interface ServerObserver {
 }
 
 const VERBS: Readonly<Record<string, SeenRequest['verb']>> = { POST: 'create', DELETE: 'delete', GET: 'get' }
+
+/** What a field selector may name in a cluster, beside `metadata.name` and `metadata.namespace`. */
+export const SELECTABLE_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  Node: ['spec.unschedulable'],
+  Pod: [
+    'spec.nodeName',
+    'spec.restartPolicy',
+    'spec.schedulerName',
+    'spec.serviceAccountName',
+    'spec.hostNetwork',
+    'status.phase',
+    'status.podIP',
+    'status.nominatedNodeName',
+  ],
+  Service: ['spec.clusterIP', 'spec.type'],
+  ReplicaSet: ['status.replicas'],
+  Deployment: [],
+  EndpointSlice: [],
+  Lease: [],
+}
 
 export function describeCall({ method, path, query, caller }: JudgedCall): SeenRequest {
   const { resource, namespace, name, subresource } = parseTarget(path)
@@ -73,6 +95,8 @@ export class FakeApiServer implements ApiServer {
   onServed: (request: SeenRequest) => void = () => {}
   /** True while the store changes for the learner's code. */
   isServing = false
+  /** The last write of the learner's code that has arrived. */
+  lastWrite: ServedWrite | undefined
   observer: ServerObserver | undefined
   /** For each open watch, how to send it a BOOKMARK. */
   readonly #bookmarkSenders = new Set<() => void>()
@@ -92,6 +116,8 @@ export class FakeApiServer implements ApiServer {
   async serve(sent: ApiCall): Promise<Answer> {
     const call = sent as JudgedCall
     this.observer?.arrives(call)
+    const write: ServedWrite = { call, atMs: this.#judge.nowMs }
+    if (call.method !== 'GET') this.lastWrite = write
     try {
       const request = describeCall(call)
       const { verb, resource, name, subresource } = request
@@ -102,6 +128,7 @@ export class FakeApiServer implements ApiServer {
       if (parseTarget(call.path).apiVersion !== apiVersionOf(resource)) {
         throw new StatusError(404, 'NotFound', `only ${apiVersionOf(resource)} has ${resource.plural} here`)
       }
+      checkFieldSelector(resource, call)
       if (this.refuses(request)) throw new StatusError(403, 'Forbidden', 'the scene refuses this request')
       const delayMs = verb === 'list' && this.listDelayMs.get(resource)
       if (delayMs) await this.process.sleep(delayMs)
@@ -115,6 +142,7 @@ export class FakeApiServer implements ApiServer {
       })
     } catch (error) {
       if (error instanceof StatusError) {
+        write.refusal = `${error.reason}: ${error.message}`
         this.#judge.record(
           `the API server refuses to ${sentenceOf(describeCall(call))}. ${error.reason}: ${error.message}`,
         )
@@ -169,4 +197,12 @@ export class FakeApiServer implements ApiServer {
     // The row of a kind is for tables, which no component asks for.
     return { kind: 'watch', events: channel, stop } as unknown as Answer
   }
+}
+
+function checkFieldSelector({ kind }: Resource, { query }: ApiCall): void {
+  const own = SELECTABLE_FIELDS[kind]
+  if (!own || !query?.fieldSelector) return
+  const fields = ['metadata.name', 'metadata.namespace', ...own]
+  const unknown = parseFieldSelector(query.fieldSelector).find(({ field }) => !fields.includes(field))
+  if (unknown) throw new Error(`A field selector cannot name ${unknown.field}, but only ${fields.join(', ')}.`)
 }

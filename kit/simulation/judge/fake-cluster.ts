@@ -18,8 +18,10 @@ import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 import { describeChange } from './describe-change.ts'
+import { describeLastWrite, describeObjects } from './describe-moment.ts'
 import { FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
+import type { FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import type { ToldObjects } from './told-objects.ts'
 
@@ -103,7 +105,7 @@ export class FakeCluster implements SimulatedTime {
 
   /** Starts the learner's component. */
   start(): void {
-    const process = new Process(this.#loop, this.judge.log)
+    const process = new Process(this.#loop, this.judge.log, (error) => this.judge.reportUncaught(error))
     const { signal } = new AbortController()
     this.#process = process
     this.judge.record('your component starts')
@@ -199,6 +201,12 @@ export class FakeCluster implements SimulatedTime {
     this.#link.breakWatches()
   }
 
+  /** Ends all watches with a ConnectionError, as a crash of the API server does. */
+  cutWatches(): void {
+    this.judge.note('the connections of all watches break')
+    this.#connection.cutWatches()
+  }
+
   /**
    * Every request fails, until the returned function is called. By then, the API server has forgotten its history: old
    * watches are Expired.
@@ -239,6 +247,14 @@ export class FakeCluster implements SimulatedTime {
       `Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`,
       this.judge.caller(),
     )
+  }
+
+  /** For `judge.describeMoment`: the objects of these kinds, and the last write of the learner's code. */
+  protected describeMoment(finding: FullFinding, kinds: readonly Resource[]): string[] {
+    const stored = kinds.flatMap((kind) => this.list<ApiObject>(kind))
+    const told = kinds.flatMap((kind) => this.told.list<ApiObject>(kind))
+    const { lastWrite } = this.server
+    return [describeObjects(finding, stored, told), ...(lastWrite ? [describeLastWrite(lastWrite)] : [])]
   }
 
   /** The timeline's sentence for a write. A world can shorten those that its component often makes. */

@@ -50,6 +50,8 @@ export class FakeConnection {
    * first.
    */
   readonly #underWay = new Map<number, SentMessage[]>()
+  /** The numbers of the watches that end with an error. */
+  readonly #cutWatches = new Set<number>()
 
   constructor(judge: Judge, link: Link, onCall: () => void) {
     this.#judge = judge
@@ -69,6 +71,11 @@ export class FakeConnection {
       watch: (call, signal) => this.#watch(process, this.#see(call), signal),
       close() {},
     })
+  }
+
+  cutWatches(): void {
+    for (const number of this.openWatches) this.#cutWatches.add(number)
+    this.#link.breakWatches()
   }
 
   /** The server tells when a request reaches it. */
@@ -135,6 +142,7 @@ export class FakeConnection {
         }
         yield event
       }
+      if (this.#cutWatches.delete(call.number)) throw new ConnectionError(`watch ${call.path}: aborted`)
     } finally {
       this.openWatches.delete(call.number)
       this.#loseMessagesOf(call.number)

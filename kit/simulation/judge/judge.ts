@@ -54,10 +54,13 @@ export class Judge {
   )
   /** A lesson draws its picture here. It is called whenever something has happened. */
   onMoment: ((world: SimulatedTime) => void) | undefined
+  /** A world describes the moment of a problem here, as paragraphs of the report. */
+  describeMoment: (finding: FullFinding) => string[] = () => []
   readonly #checks = new Set<Check>()
   #world: SimulatedTime | undefined
   /** The first one counts. */
   #problem: Problem | undefined
+  #moment: string[] = []
   /** The call whose effect is happening right now. */
   #actingFor: Caller
   #thrown: unknown
@@ -126,13 +129,7 @@ export class Judge {
    * without ever waiting.
    */
   start<Seams extends unknown[], Result>(component: (...seams: Seams) => Result, ...seams: Seams): Result {
-    const end = (error: unknown) => {
-      if (this.#problem) return
-      this.#thrown = error
-      // A bug is to be fixed, not survived.
-      const rule = isBug(error) ? '' : ' A component must keep running, whatever fails.'
-      this.report(about(YOU, `An error has ended your component.${rule}`))
-    }
+    const end = (error: unknown) => this.reportUncaught(error)
     try {
       const result = this.activity.start(component, seams)
       if (result instanceof Promise) {
@@ -145,6 +142,15 @@ export class Judge {
       end(error)
       throw error
     }
+  }
+
+  /** For an error that the learner's code has not caught. In a cluster, such an error ends the process. */
+  reportUncaught(error: unknown): void {
+    if (this.#problem) return
+    this.#thrown = error
+    // A bug is to be fixed, not survived.
+    const rule = isBug(error) ? '' : ' A component must keep running, whatever fails.'
+    this.report(about(YOU, `An error has ended your component.${rule}`))
   }
 
   /** From now on, this is checked whenever something has happened. Returns a function that ends it. */
@@ -160,7 +166,7 @@ export class Judge {
     if (await this.runUntil(() => check() === undefined, withinMs)) return
     const finding = inFull(check() ?? 'It has taken too long.')
     const message = `After ${withinMs / 1000} seconds: ${finding.message}`
-    this.#problem ??= { ...finding, message, atMs: this.nowMs, caller: undefined, missingSinceMs }
+    this.#keep({ ...finding, message, atMs: this.nowMs, caller: undefined, missingSinceMs })
     throw this.#failure()
   }
 
@@ -170,7 +176,7 @@ export class Judge {
 
   /** Fails the scene, and ends the present wait. For listeners, which must not throw. */
   report(finding: Finding, caller = this.#actingFor): void {
-    this.#problem ??= { ...inFull(finding), atMs: this.nowMs, caller }
+    this.#keep({ ...inFull(finding), atMs: this.nowMs, caller })
   }
 
   fail(finding: Finding, caller?: Caller): never {
@@ -189,6 +195,12 @@ export class Judge {
       if (!this.#problem) throw error
     }
     if (this.#problem) throw this.#failure()
+  }
+
+  #keep(problem: Problem): void {
+    if (this.#problem) return
+    this.#problem = problem
+    this.#moment = this.describeMoment(problem)
   }
 
   #recordIfLate({ from, to, text, sentMs, fate }: Message): void {
@@ -226,6 +238,7 @@ export class Judge {
       message,
       ...(isSilent ? [returnedMs === undefined ? SILENT : RETURNED] : []),
       ...(thrown === undefined ? [] : [`Your code threw ${threw}`]),
+      ...this.#moment,
       ...(timeline.length === 0 ? [] : [[`Timeline, until ${seconds(atMs)}:`, ...timeline].join('\n')]),
     ]
     const failure = new Error(parts.join('\n\n'))

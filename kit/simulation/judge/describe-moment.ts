@@ -1,0 +1,125 @@
+/**
+ * The part of a report that shows the moment of a failure: the last write of the learner's code, the objects as they are
+ * stored, and what that code has been told of them. The timeline tells only what has changed.
+ */
+import type { ApiObject, EndpointSlice, Lease, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
+import { controllerOf } from '#kit/api/objects.ts'
+import type { ApiCall } from '#kit/client/rest-client.ts'
+import { titleOf } from './describe-change.ts'
+import type { FullFinding } from './finding.ts'
+import { seconds } from './timeline.ts'
+
+type AnyObject = Stored<ApiObject>
+type Fields = Readonly<Record<string, unknown>>
+
+export interface ServedWrite {
+  readonly call: ApiCall
+  readonly atMs: number
+  /** Why the API server has refused the write, if it has. */
+  refusal?: string
+}
+
+const SHOWN_OBJECTS = 8
+const MAX_BODY_LENGTH = 600
+/** An update repeats these fields of the stored object, and no rule is about them. */
+const UNCHANGING = ['creationTimestamp', 'generation']
+/** So many characters of a uid tell two objects with one name apart. */
+const UID_LENGTH = 4
+
+/** The fields that the rules of the steps are about, by kind. Those that an object lacks are left out. */
+const FIELDS: Readonly<Record<string, (object: never) => Fields>> = {
+  Node: ({ metadata, spec, status }: Node) => ({
+    Ready: readyOf(status) ?? 'missing',
+    unschedulable: spec?.unschedulable,
+    labels: pairs(metadata?.labels),
+    allocatable: pairs(status?.allocatable),
+  }),
+  Pod: ({ metadata, spec, status }: Pod) => ({
+    node: spec?.nodeName ?? 'none',
+    phase: status?.phase,
+    Ready: readyOf(status),
+    podIP: status?.podIP,
+    labels: pairs(metadata?.labels),
+    nodeSelector: pairs(spec?.nodeSelector),
+    requests: spec?.containers.flatMap(({ resources }) => pairs(resources?.requests) || []).join(' + '),
+  }),
+  Lease: ({ spec }: Lease) => ({ renewTime: spec?.renewTime }),
+  ReplicaSet: workloadFields,
+  Deployment: workloadFields,
+  Service: ({ spec }: Service) => ({
+    selector: pairs(spec?.selector) || 'none',
+    ports: spec?.ports?.map(({ port, targetPort }) => `${port}→${targetPort}`).join(' '),
+  }),
+  EndpointSlice: ({ metadata, ports, endpoints }: EndpointSlice) => ({
+    service: metadata?.labels?.['kubernetes.io/service-name'],
+    ports: JSON.stringify(ports),
+    endpoints: JSON.stringify(endpoints),
+  }),
+}
+
+export function describeLastWrite({ call: { method, path, body }, atMs, refusal }: ServedWrite): string {
+  const json = JSON.stringify(body, (field, value) => (UNCHANGING.includes(field) ? undefined : value)) ?? ''
+  // A status comes last, so the middle is left out.
+  const half = MAX_BODY_LENGTH / 2
+  const shown = json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json
+  const lines = [`${method} ${path}`, shown, ...(refusal ? [`It was refused. ${refusal}`] : [])]
+  return [`Your last write, at ${seconds(atMs)}:`, ...lines].join('\n')
+}
+
+/** The objects that the finding names come first. @param told what lists and watch events have shown */
+export function describeObjects(finding: FullFinding, stored: AnyObject[], told: AnyObject[]): string {
+  const withUid = (objects: AnyObject[], { metadata }: AnyObject) =>
+    objects.find((each) => each.metadata.uid === metadata.uid)
+  const words = finding.message.split(/[^\w-]+/)
+  const rankOf = ({ metadata: { uid, name } }: AnyObject) =>
+    Number(finding.about?.id.startsWith(uid) ?? false) + Number(words.includes(name))
+  const all = [...stored, ...told.filter((object) => !withUid(stored, object))]
+  const shown = all.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, SHOWN_OBJECTS)
+  const lines = shown.map((object) => {
+    const title = `${titleOf(object)} (uid ${object.metadata.uid.slice(0, UID_LENGTH)})`
+    return `${title}: ${compare(withUid(stored, object), withUid(told, object))}`
+  })
+  if (all.length > shown.length) lines.push(`and ${all.length - shown.length} more`)
+  return ['The objects at that moment:', ...lines].join('\n- ')
+}
+
+/** "node node-1, phase Pending. Your last list or event had node none." */
+function compare(stored: AnyObject | undefined, told: AnyObject | undefined): string {
+  const is: Fields = stored ? fieldsOf(stored) : { is: 'gone' }
+  const list = (fields: Fields, names: string[]) => names.map((name) => `${name} ${fields[name] ?? 'unset'}`).join(', ')
+  const now = list(is, Object.keys(is))
+  if (!told) return `${now}. No list or event has shown it to you.`
+  const known = fieldsOf(told)
+  const outdated = Object.keys({ ...(stored ? is : {}), ...known }).filter((name) => is[name] !== known[name])
+  return outdated.length === 0 ? now : `${now}. Your last list or event had ${list(known, outdated)}.`
+}
+
+function fieldsOf(object: AnyObject): Fields {
+  try {
+    const owner = controllerOf(object)
+    const fields = {
+      ...FIELDS[String(object.kind)]?.(object as never),
+      owner: owner && `${owner.kind} ${owner.name} (uid ${owner.uid?.slice(0, UID_LENGTH)})`,
+      deletionTimestamp: object.metadata.deletionTimestamp && 'set',
+    }
+    return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined && value !== ''))
+  } catch {
+    // The learner's code can write a field of any shape.
+    return { is: 'malformed' }
+  }
+}
+
+function workloadFields({ spec, status }: ReplicaSet): Fields {
+  return { image: spec?.template?.spec?.containers[0]?.image, replicas: spec?.replicas, status: pairs(status) }
+}
+
+function readyOf(status: Pod['status'] | Node['status']): string | undefined {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.status
+}
+
+/** "cpu=1 memory=1Gi" */
+function pairs(fields: object = {}): string {
+  return Object.entries(fields)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ')
+}
