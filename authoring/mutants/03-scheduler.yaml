@@ -1328,6 +1328,118 @@
   file: small-scheduler.ts
   find: "log.error(`binding ${pod.metadata.name}`, error)"
   replace: "if ((error as { reason?: string }).reason === 'Forbidden') assumed.delete(pod.metadata.uid)"
+- step: "3.13"
+  name: binds-foreign-pods
+  mistake: A pod of another scheduler is bound.
+  caughtBy: a node must be ready
+  file: small-scheduler.ts
+  find: " && pod.spec?.schedulerName === 'default-scheduler'"
+  replace: ""
+- step: "3.13"
+  name: ignores-unschedulable
+  mistake: A node that is unschedulable gets pods.
+  caughtBy: a node must be ready
+  file: small-scheduler.ts
+  find: " && !node.spec?.unschedulable"
+  replace: ""
+- step: "3.13"
+  name: one-label-is-enough
+  mistake: A node needs only one label of the nodeSelector.
+  caughtBy: every label of the nodeSelector
+  file: small-scheduler.ts
+  find: "matchesLabels(pod.spec?.nodeSelector ?? {}, node.metadata?.labels)"
+  replace: "!pod.spec?.nodeSelector || Object.entries(pod.spec.nodeSelector).some(([key, value]) => node.metadata?.labels?.[key] === value)"
+- step: "3.13"
+  name: unknown-is-ready
+  mistake: A node counts as ready unless its condition Ready is False.
+  caughtBy: a node must be ready
+  file: small-scheduler.ts
+  find: "ready?.status === 'True'"
+  replace: "ready !== undefined && ready.status !== 'False'"
+- step: "3.13"
+  name: ignores-memory
+  mistake: Memory requests do not count.
+  caughtBy: fit into its allocatable
+  file: small-scheduler.ts
+  find: "needed.memoryBytes <= available.memoryBytes &&"
+  replace: ""
+- step: "3.13"
+  name: ignores-pod-limit
+  mistake: A node gets more pods than it allows.
+  caughtBy: every pod on a node takes room
+  file: small-scheduler.ts
+  find: "needed.pods <= available.pods"
+  replace: "true"
+- step: "3.13"
+  name: counts-only-own-pods
+  mistake: The pods of another scheduler take no room.
+  caughtBy: every pod on a node takes room
+  file: small-scheduler.ts
+  find: "!hasEnded(other)"
+  replace: "!hasEnded(other) && other.spec?.schedulerName === 'default-scheduler'"
+- step: "3.13"
+  name: succeeded-pod-keeps-room
+  mistake: Only a pod that has Failed frees its room.
+  caughtBy: a pod waits until there is room
+  file: small-scheduler.ts
+  find: "status?.phase === 'Succeeded' || "
+  replace: ""
+- step: "3.13"
+  name: cache-by-name
+  mistake: The cache knows a pod by its name alone, so a pod of another namespace replaces it.
+  caughtBy: in every namespace
+  file: small-scheduler.ts
+  find: "objects.set(objectKey(object), object)"
+  replace: "objects.set(object.metadata.name, object)"
+- step: "3.13"
+  name: polls
+  mistake: The scheduler lists every second, and never watches.
+  caughtBy: does not poll
+  file: small-scheduler.ts
+  find: "const events = client.watch<T>(resource, { resourceVersion }, signal)"
+  replace: "const events: { type: string; object: Stored<T> }[] = []"
+- step: "3.13"
+  name: binds-late
+  mistake: A new pod waits for a pass that comes every 25 seconds.
+  caughtBy: does not poll
+  file: small-scheduler.ts
+  find: "await sleep(1_000)"
+  replace: "await pause(context.clock, 25_000, signal)"
+- step: "3.13"
+  name: changes-waiting-pod
+  mistake: The scheduler writes the status of a pod before it binds the pod.
+  caughtBy: a pod gets a node
+  file: small-scheduler.ts
+  find: "await bind(pod, node)"
+  replace: "await client.patch(resources.pods, { ...pod.metadata, subresource: 'status' }, 'application/merge-patch+json', { status: { nominatedNodeName: node } })\n    await bind(pod, node)"
+- step: "3.13"
+  name: writes-for-waiting-pod
+  mistake: A pod that fits nowhere causes a write in each pass.
+  caughtBy: gets no Binding
+  file: small-scheduler.ts
+  find: "if (!node || assumed"
+  replace: "if (!node) await client.create(resources.coreEvents, { metadata: { generateName: 'waits-' } })\n    if (!node || assumed"
+- step: "3.13"
+  name: broken-watch-ends-it
+  mistake: A watch whose connection breaks is not opened again.
+  caughtBy: a watch that breaks
+  file: small-scheduler.ts
+  find: "log.error(`watching ${resource.plural}`, error)"
+  replace: "if (String(error).includes('watch /')) return"
+- step: "3.13"
+  name: throws-in-a-timer
+  mistake: A binding is sent again from a timer, where nothing catches its error.
+  caughtBy: whose binding is refused
+  file: small-scheduler.ts
+  find: "log.error(`binding ${pod.metadata.name}`, error)"
+  replace: "context.clock.setTimer(500, () => schedule(pod))"
+- step: "3.13"
+  name: knows-no-kibibytes
+  mistake: Only the units Mi and Gi are understood, but a kubelet reports Ki.
+  caughtBy: as a cluster has them
+  file: small-scheduler.ts
+  find: "needed.memoryBytes <= available.memoryBytes"
+  replace: "needed.memoryBytes <= available.memoryBytes && /[MG]i$/.test(node.status?.allocatable?.memory ?? '')"
 - step: "3.2"
   name: updates-a-node-in-place
   mistake: Changes the NodeInfo of a known node, and with it earlier snapshots.

@@ -209,16 +209,36 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('a pod that fits nowhere gets no Binding', SCHEDULER, {
         scenario: 'A pod requests more cpu than the only node has.',
-        rule: 'If no node fits, the scheduler sends no Binding. The pod waits.',
+        rule: 'If no node fits, the scheduler sends no Binding. The pod waits, and nothing is written meanwhile.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
           world.addPod('large', [{ cpu: '2' }])
           world.start()
           await judge.run(30_000)
           const binding = world.requests.find(isBinding)
-          if (!binding) return
+          if (!binding) return world.expectRest(30_000)
           const message = 'The pod large fits nowhere, but you have sent a Binding for it.'
           judge.fail(world.aboutPod('large', message), binding.caller)
+        },
+      }),
+      scene('pods and nodes as a cluster has them', SCHEDULER, {
+        scenario:
+          'A node reports its memory in Ki, as a kubelet does. It has room for one of two pods, which request only ' +
+          'memory. The other pod gets a condition that says why it waits. Then the first pod is deleted.',
+        rule: 'Amounts have many units: requestedBy and allocatableOf know them all. A pod waits until it has a node.',
+        async play(world, judge) {
+          world.addNode('node-1', { cpu: '1900m', memory: '2035412Ki', 'ephemeral-storage': '61202244Ki' })
+          world.addPod('a', [{ memory: '1Gi' }])
+          world.start()
+          await world.allBound()
+          world.addPod('b', [{ memory: '1Gi' }])
+          await judge.run(2_000)
+          world.change<Pod>(resources.pods, 'b', ({ status }) => {
+            status!.conditions = [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }]
+          })
+          await judge.run(2_000)
+          world.removePod('a')
+          await world.allBound()
         },
       }),
       scene('nodes change and leave', SCHEDULER, {
@@ -302,6 +322,19 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.endWatches()
           await judge.run(100)
           world.addNode('node-1')
+          world.addPod('web')
+          await world.allBound()
+        },
+      }),
+      scene('a watch that breaks is opened again', WATCH, {
+        scenario: 'Your watches throw a ConnectionError, as after a crash of the API server. Then a pod is created.',
+        rule: 'The loop over a watch can throw at any time. Catch the error, and open a new watch.',
+        async play(world, judge) {
+          world.addNode('node-1')
+          world.start()
+          await judge.run(5_000)
+          world.cutWatches()
+          await judge.run(100)
           world.addPod('web')
           await world.allBound()
         },

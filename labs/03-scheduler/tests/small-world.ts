@@ -15,6 +15,7 @@ type Amounts = Readonly<Record<string, string>>
 export class SchedulerWorld extends FakeCluster {
   constructor(judge: Judge, scheduler: Scheduler) {
     super(judge, (context) => judge.start(scheduler, context))
+    judge.describeMoment = (finding) => this.describeMoment(finding, [resources.nodes, resources.pods])
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
       if (!isYours) return
       if (!before || !after || after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp) {
@@ -32,8 +33,9 @@ export class SchedulerWorld extends FakeCluster {
       judge.report(about(uid, `You have bound the pod ${name} to ${node}, but ${problem}.`))
     })
     this.server.onServed = ({ verb, resource, subresource }) => {
-      if (verb !== 'update' || resource !== resources.pods || subresource) return
-      judge.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
+      if (verb !== 'update' || resource !== resources.pods) return
+      if (subresource) judge.report(`You have changed the ${subresource} of a pod. A scheduler only binds pods.`)
+      else judge.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
     }
   }
 
