@@ -1117,6 +1117,216 @@
   file: small-kubelet.ts
   find: "sandboxes.find(({ isRunning }) => isRunning)"
   replace: "sandboxes.slice(0, 1).find(({ isRunning }) => isRunning)"
+- step: "5.15"
+  name: node-without-allocatable
+  caughtBy: it registers its Node
+  mistake: The Node does not say what is allocatable, so no pod fits on it.
+  file: small-kubelet.ts
+  find: "capacity: allocatable,\n    allocatable,"
+  replace: "capacity: allocatable,"
+- step: "5.15"
+  name: node-without-address
+  caughtBy: it registers its Node
+  mistake: The Node has no InternalIP.
+  file: small-kubelet.ts
+  find: "type: 'InternalIP'"
+  replace: "type: 'Hostname'"
+- step: "5.15"
+  name: rare-heartbeats
+  caughtBy: it sends heartbeats
+  mistake: A heartbeat is sent only every 30 seconds.
+  file: small-kubelet.ts
+  find: "const HEARTBEAT_MS = 10_000"
+  replace: "const HEARTBEAT_MS = 30_000"
+- step: "5.15"
+  name: heartbeat-in-milliseconds
+  caughtBy: it sends heartbeats
+  mistake: The renewTime has three digits after the point.
+  file: small-kubelet.ts
+  find: ".replace('Z', '000Z')"
+  replace: ""
+- step: "5.15"
+  name: failure-ends-heartbeats
+  caughtBy: heartbeats go on after a request has failed
+  mistake: The first heartbeat that fails is the last one.
+  file: small-kubelet.ts
+  find: "await pause(clock, isSent ? HEARTBEAT_MS : RETRY_MS, signal)"
+  replace: "if (!isSent) return\n      await pause(clock, HEARTBEAT_MS, signal)"
+- step: "5.15"
+  name: heartbeat-waits-for-pods
+  caughtBy: pods do not wait for each other
+  mistake: No heartbeat is sent while a worker is busy with a pod.
+  file: small-kubelet.ts
+  find: "await renewLease(context, machine.name)"
+  replace: "while (busy.size > 0) await pause(clock, 100, signal)\n        await renewLease(context, machine.name)"
+- step: "5.15"
+  name: runs-all-pods
+  caughtBy: the pods of other nodes are left alone
+  mistake: The pods of all nodes are run.
+  file: small-kubelet.ts
+  find: "(resources.pods, { fieldSelector })"
+  replace: "(resources.pods)"
+- step: "5.15"
+  name: sandbox-for-each-start
+  caughtBy: a container that exits is started again
+  mistake: Each restart of a container makes a new sandbox.
+  file: small-kubelet.ts
+  find: "sandbox?.id ?? (await runtime.runSandbox(pod))"
+  replace: "await runtime.runSandbox(pod)"
+- step: "5.15"
+  name: hands-on-only-the-image
+  caughtBy: a container gets its whole spec
+  mistake: The runtime gets only a container's name and image, so its command is lost.
+  file: small-kubelet.ts
+  find: "createContainer(sandboxId, spec)"
+  replace: "createContainer(sandboxId, { name: spec.name, image: spec.image })"
+- step: "5.15"
+  name: keeps-first-address
+  caughtBy: pods come back after a restart of the machine
+  mistake: A pod with a new sandbox still reports its old address.
+  file: small-kubelet.ts
+  find: "podIP: sandboxes.findLast(({ isRunning }) => isRunning)?.ip"
+  replace: "podIP: pod.status?.podIP ?? sandboxes.at(-1)?.ip"
+- step: "5.15"
+  name: restarts-despite-never
+  caughtBy: the restartPolicy decides
+  mistake: A container that fails is restarted, although the policy is Never.
+  file: small-kubelet.ts
+  find: "return policy === 'Never' || (policy === 'OnFailure' && exitCode === 0)"
+  replace: "return policy !== 'Always' && exitCode === 0"
+- step: "5.15"
+  name: on-failure-as-always
+  caughtBy: the restartPolicy decides
+  mistake: With OnFailure, a container is restarted after the code 0, too.
+  file: small-kubelet.ts
+  find: "return policy === 'Never' || (policy === 'OnFailure' && exitCode === 0)"
+  replace: "return policy === 'Never'"
+- step: "5.15"
+  name: always-as-on-failure
+  caughtBy: a container that exits is started again
+  mistake: With Always, a container is not restarted after the code 0.
+  file: small-kubelet.ts
+  find: "(policy === 'OnFailure' && exitCode === 0)"
+  replace: "exitCode === 0"
+- step: "5.15"
+  name: pending-between-restarts
+  caughtBy: a container that keeps crashing backs off
+  mistake: A pod is Pending while its container waits for a restart.
+  file: small-kubelet.ts
+  find: "if (!runs.every((run) => isFinished(pod, run))) return 'Running'"
+  replace: "if (!runs.every((run) => isFinished(pod, run))) return runs.some(({ state }) => state === 'running') ? 'Running' : 'Pending'"
+- step: "5.15"
+  name: running-with-a-missing-container
+  caughtBy: a pod is Pending until all its containers exist
+  mistake: A pod is Running as soon as one of its containers exists.
+  file: small-kubelet.ts
+  find: "if (!runs.every((run) => run !== undefined)) return 'Pending'"
+  replace: "if (!runs.every((run) => run !== undefined)) return runs.some(Boolean) ? 'Running' : 'Pending'"
+- step: "5.15"
+  name: no-ready-false
+  caughtBy: a pod is ready only while all its containers run
+  mistake: A pod that is not ready has no condition Ready at all.
+  file: small-kubelet.ts
+  find: "conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }]"
+  replace: "conditions: isReady ? [{ type: 'Ready', status: 'True' }] : []"
+- step: "5.15"
+  name: long-first-pauses
+  caughtBy: a container that keeps crashing backs off
+  mistake: The second restart comes only after two minutes.
+  file: small-kubelet.ts
+  find: "10_000 * 2 ** (restartCount - 1)"
+  replace: "120_000 * 2 ** (restartCount - 1)"
+- step: "5.15"
+  name: count-falls-while-waiting
+  caughtBy: a container that keeps crashing backs off
+  mistake: A container that waits for its restart is reported with the restart count 0.
+  file: small-kubelet.ts
+  find: "restartCount: last?.restartCount ?? 0"
+  replace: "restartCount: last?.state === 'running' ? last.restartCount : 0"
+- step: "5.15"
+  name: stops-the-other-containers
+  caughtBy: a container that exits is started again
+  mistake: When one container exits, the pod's other containers are restarted, too.
+  file: small-kubelet.ts
+  find: "const sandbox = sandboxes.find(({ isRunning }) => isRunning)"
+  replace: "const sandbox = sandboxes.find(({ isRunning }) => isRunning)\n    for (const { id } of sandbox?.containers ?? []) await runtime.stopContainer(id, 30)"
+- step: "5.15"
+  name: removes-stopped-sandbox-early
+  caughtBy: a container that has finished stays so in a new sandbox
+  mistake: A stopped sandbox is removed while it is the only record of an exit code.
+  file: small-kubelet.ts
+  find: "if (isEmpty && !sandbox.isRunning)"
+  replace: "if (!sandbox.isRunning)"
+- step: "5.15"
+  name: grace-from-the-spec
+  caughtBy: a deleted pod ends gracefully, and its object goes last
+  mistake: The containers get the grace period of the spec, and not that of the deletion.
+  file: small-kubelet.ts
+  find: "await killPod(uid, deletionGracePeriodSeconds)"
+  replace: "await killPod(uid, pod.spec!.terminationGracePeriodSeconds ?? 30)"
+- step: "5.15"
+  name: never-confirms
+  caughtBy: a deleted pod ends gracefully, and its object goes last
+  mistake: The object of a deleted pod is never removed.
+  file: small-kubelet.ts
+  find: "await deleteForGood(context, pod)"
+  replace: ""
+- step: "5.15"
+  name: keeps-the-sandbox
+  caughtBy: a deleted pod ends gracefully, and its object goes last
+  mistake: The sandbox of a deleted pod stays in the runtime.
+  file: small-kubelet.ts
+  find: "await Promise.all(sandbox.containers.map(stop))\n      await runtime.removeSandbox(sandbox.id)"
+  replace: "await Promise.all(sandbox.containers.map(stop))"
+- step: "5.15"
+  name: phase-before-deletion
+  caughtBy: a pod that has ended may still wait for its kubelet
+  mistake: A pod that has ended is skipped, even if it is being deleted.
+  file: small-kubelet.ts
+  find: "if (pod.metadata.deletionTimestamp) return terminatePod(pod)"
+  replace: "if (pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded') return terminatePod(pod)"
+- step: "5.15"
+  name: goes-on-after-failed-stop
+  caughtBy: a call of the runtime that fails is made again
+  mistake: After a stop has failed, the sandbox is removed anyway, so its containers get no grace period.
+  file: small-kubelet.ts
+  find: "await Promise.all(sandbox.containers.map(stop))"
+  replace: "await Promise.allSettled(sandbox.containers.map(stop))"
+- step: "5.15"
+  name: leaves-stopped-orphans
+  caughtBy: a stopped sandbox can be an orphan, too
+  mistake: Only sandboxes that run count as orphans.
+  file: small-kubelet.ts
+  find: "for (const { podUid } of await runtime.listSandboxes())"
+  replace: "for (const { podUid } of (await runtime.listSandboxes()).filter(({ isRunning }) => isRunning))"
+- step: "5.15"
+  name: failure-keeps-worker-busy
+  caughtBy: a call of the runtime that fails is made again
+  mistake: A pod whose worker has failed once is never synced again.
+  file: small-kubelet.ts
+  find: ".then(() => busy.delete(uid))"
+  replace: ".then((isDone) => isDone && busy.delete(uid))"
+- step: "5.15"
+  name: asks-server-before-restart
+  caughtBy: containers are restarted while the API server is away
+  mistake: Each sync reads the pod from the API server, so nothing restarts while that is away.
+  file: small-kubelet.ts
+  find: "const sandboxes = await startContainers(pod)"
+  replace: "const sandboxes = await startContainers(await client.get<Pod>(resources.pods, pod.metadata))"
+- step: "5.15"
+  name: looks-once-a-minute
+  caughtBy: a pod that comes later is started, and nothing runs twice
+  mistake: The kubelet looks at its pods only once a minute.
+  file: small-kubelet.ts
+  find: "await loop.run(pass)"
+  replace: "await loop.run(() => pass().then(() => pause(clock, 60_000, signal)))"
+- step: "5.15"
+  name: polls-without-a-pause
+  caughtBy: at rest, no pod is written
+  mistake: The runtime is asked again and again, without a pause.
+  file: small-kubelet.ts
+  find: "await loop.run(pass)"
+  replace: "while (!signal.aborted) await Promise.all([pass(), pass(), pass()])"
 - step: "5.2"
   name: new-image-repeats-a-success
   mistake: Starts a container that has finished for good, because its image has changed.

@@ -27,7 +27,7 @@ export function kubeletInCluster(
   { name, ip, allocatable, podCidr, cri, readNodeInfo, remembersRuns }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
-  let machine: Machine = { name, ip, allocatable, runtime }
+  let machine: Machine = { name, ip, allocatable: Object.freeze({ ...allocatable }), runtime }
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
   machine = { ...machine, runtime: admittingRuntime(context, machine) }
   if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }

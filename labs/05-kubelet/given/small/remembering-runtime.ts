@@ -50,7 +50,10 @@ function lostSandboxOf(pod: Stored<Pod>, actual: readonly Sandbox[]): Sandbox[] 
     .filter(({ name, state }) => (state?.running || state?.terminated) && !present.some((run) => run.name === name))
     .map(({ name, restartCount, state }): RuntimeContainer => {
       const { exitCode } = state?.terminated ?? LOST
-      return { id: `${id}/${name}`, name, restartCount, state: 'exited', exitCode, finishedAtMs: 0 }
+      // If the end is unknown, any time will do but 0, which stands for a container that has not exited.
+      const finishedAtMs =
+        Date.parse(state?.terminated?.finishedAt ?? '') || Date.parse(pod.metadata.creationTimestamp!)
+      return { id: `${id}/${name}`, name, restartCount, state: 'exited', exitCode, finishedAtMs }
     })
   return containers.length > 0 ? [{ id, podUid, ip: pod.status?.podIP ?? '', isRunning: false, containers }] : []
 }

@@ -123,7 +123,9 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
     },
     stopContainer(id, graceSeconds) {
       stopping.add(id)
-      return cri.stopContainer(id, graceSeconds).finally(() => stopping.delete(id))
+      // A kubelet may compute the time that is left. Docker refuses a fraction, and waits for ever below zero.
+      const wholeSeconds = Math.max(0, Math.ceil(graceSeconds))
+      return cri.stopContainer(id, wholeSeconds).finally(() => stopping.delete(id))
     },
     async shortenStops(podUid, graceSeconds) {
       if (stopping.size === 0) return

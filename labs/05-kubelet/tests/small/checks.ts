@@ -72,8 +72,11 @@ export function whyNotUnready(world: KubeletWorld, { metadata }: Stored<Pod>, wa
   const phase = pod?.status?.phase
   if (phase !== wanted)
     return about(metadata.uid, `The pod ${metadata.name} has the phase ${phase}. It should be ${wanted}.`)
-  if (readyOf(pod) !== 'True') return undefined
-  return about(metadata.uid, `The pod ${metadata.name} is Ready, but not all its containers run.`)
+  const ready = readyOf(pod)
+  if (ready === 'True') return about(metadata.uid, `The pod ${metadata.name} is Ready, but not all its containers run.`)
+  // A kubelet may wait with its first report until it has created the containers.
+  if (ready === 'False' || phase === 'Pending') return undefined
+  return about(metadata.uid, `The condition Ready of the pod ${metadata.name} is ${ready}. It should be False.`)
 }
 
 export function whyNotGone(world: KubeletWorld, { metadata: { name, uid } }: Stored<Pod>): Finding | undefined {

@@ -1,4 +1,5 @@
 /** Stage 2: the kubelet starts the pods of its node, and reports their status. */
+import { hasFields } from '#kit/api/has-fields.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { whyNotStarted } from './checks.ts'
@@ -50,6 +51,18 @@ export function podScenes(scene: DefineScene): Scene[] {
         const pod = world.addPod('web', ['demo', 'demo'])
         world.start()
         await world.running([pod])
+      },
+    }),
+    scene('a container gets its whole spec', LIFECYCLE, {
+      scenario: 'The container of a pod has a command, arguments and a variable.',
+      rule: 'Hand createContainer the container as it is in the pod’s spec. The runtime needs more than its image.',
+      async play(world, judge) {
+        const fields = { command: ['serve'], args: ['--port=80'], env: [{ name: 'COLOR', value: 'blue' }] }
+        const pod = world.addPod('web', [], { containers: [{ name: 'main', image: 'demo', ...fields }] })
+        world.start()
+        await judge.eventually(() => whyNotStarted(world, pod), REACTION_MS)
+        const { spec } = world.runsOf(pod.metadata.uid)[0]!
+        if (!hasFields(spec, fields)) judge.fail(`You have created the container from ${JSON.stringify(spec)}.`)
       },
     }),
     scene('pods in two namespaces may have the same name', LIFECYCLE, {

@@ -67,3 +67,16 @@ export function deletionProblem(world: KubeletWorld, { before, after }: Change<P
     return about(uid, `You have removed the object of the pod ${name}, but its containers still run.`)
   return undefined
 }
+
+export function countProblem(world: KubeletWorld, { before, after }: Change<Pod>): Finding | undefined {
+  if (!before || !after) return undefined
+  const { name: podName, uid } = after.metadata
+  for (const { name, restartCount } of after.status?.containerStatuses ?? []) {
+    const earlier = before.status?.containerStatuses?.find((each) => each.name === name)?.restartCount ?? 0
+    // The earlier count may include a container that was never started, and that the kubelet has removed since.
+    if (restartCount >= Math.min(earlier, world.runsOf(uid, name).length - 1)) continue
+    const container = `the container "${name}" of the pod ${podName}`
+    return about(uid, `You have lowered the restartCount of ${container} from ${earlier} to ${restartCount}.`)
+  }
+  return undefined
+}

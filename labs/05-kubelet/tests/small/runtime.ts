@@ -7,12 +7,18 @@
  * - `stubborn` ignores SIGTERM.
  * - All others run until they are stopped, and need 3 seconds after SIGTERM.
  */
+import type { Container } from '#kit/api/objects.ts'
 import type { Runtime, RuntimeContainer, Sandbox } from '#kubelet/given/small/machine.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Process } from '#simulation/process.ts'
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] }
-export type SceneContainer = Mutable<RuntimeContainer> & { readonly image: string; startedAtMs: number }
+export type SceneContainer = Mutable<RuntimeContainer> & {
+  readonly image: string
+  /** What the kubelet has handed to `createContainer`. */
+  readonly spec: Container
+  startedAtMs: number
+}
 export type SceneSandbox = Mutable<Omit<Sandbox, 'containers'>> & {
   readonly podName: string
   containers: SceneContainer[]
@@ -83,7 +89,7 @@ export class SceneRuntime {
   seenBy(process: Process): Runtime {
     const { judge, random, clock } = this.#world
     const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
-    const call = async <T>(maxMs: number, work: () => T | Promise<T>): Promise<T> => {
+    const call = async <T>(what: string, maxMs: number, work: () => T | Promise<T>): Promise<T> => {
       this.#world.countCall()
       const caller = judge.caller()
       const maybeFail = () => {
@@ -99,6 +105,7 @@ export class SceneRuntime {
       }
       const remember = (error: Error): never => {
         this.refusal = { message: error.message, atMs: judge.nowMs }
+        judge.record(`your call ${what} fails: ${error.message}`)
         throw error
       }
       return process.receive(perform().catch(remember))
@@ -123,16 +130,16 @@ export class SceneRuntime {
 
     return {
       listSandboxes: (podUid) =>
-        call(5, () =>
+        call('listSandboxes', 5, () =>
           this.sandboxes
             .filter((sandbox) => sandbox.podUid === (podUid ?? sandbox.podUid))
             .map(({ podName, containers, ...sandbox }) => ({
               ...sandbox,
-              containers: containers.map(({ image, startedAtMs, ...rest }) => rest),
+              containers: containers.map(({ image, spec, startedAtMs, ...rest }) => rest),
             })),
         ),
       runSandbox: ({ metadata: { name: podName, uid: podUid } }) =>
-        call(200, () => {
+        call(`runSandbox for the pod ${podName}`, 200, () => {
           const id = `sandbox-${++this.#ids}`
           const ip = `10.244.1.${this.#ids + 1}`
           const sandbox = { id, podUid, podName, ip, isRunning: true, containers: [] }
@@ -142,7 +149,7 @@ export class SceneRuntime {
           return id
         }),
       removeSandbox: (id) =>
-        call(100, () => {
+        call(`removeSandbox(${id})`, 100, () => {
           this.beforeCall('removeSandbox', id)
           const sandbox = this.sandboxes.find((each) => each.id === id)
           if (!sandbox) return
@@ -150,8 +157,9 @@ export class SceneRuntime {
           this.sandboxes = this.sandboxes.filter((other) => other !== sandbox)
           recordChange(`removed ${id} of the pod ${sandbox.podName}`)
         }),
-      createContainer: (sandboxId, { name, image = '' }) =>
-        call(200, async () => {
+      createContainer: (sandboxId, spec) =>
+        call(`createContainer in ${sandboxId}`, 200, async () => {
+          const { name, image = '' } = spec
           if (image === 'missing') throw new Error('the image "missing" cannot be pulled')
           if (image === 'large') {
             judge.record(`the runtime begins to pull a large image for ${sandboxId}`)
@@ -163,12 +171,12 @@ export class SceneRuntime {
           const restartCount = (this.containersOf(sandbox.podUid, name).at(-1)?.restartCount ?? -1) + 1
           const id = `container-${++this.#ids}`
           const notStarted = { state: 'created', exitCode: 0, startedAtMs: 0, finishedAtMs: 0 } as const
-          sandbox.containers.push({ id, name, image, restartCount, ...notStarted })
+          sandbox.containers.push({ id, name, image, spec, restartCount, ...notStarted })
           recordChange(`created ${id}, "${name}" of the pod ${sandbox.podName}`)
           return id
         }),
       startContainer: (id) =>
-        call(200, () => {
+        call(`startContainer(${id})`, 200, () => {
           this.beforeCall('startContainer', id)
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || container?.state !== 'created')
@@ -180,7 +188,7 @@ export class SceneRuntime {
           recordChange(`started ${id}, "${container.name}" of the pod ${sandbox.podName}`)
         }),
       stopContainer: (id, graceSeconds) =>
-        call(20, async () => {
+        call(`stopContainer(${id})`, 20, async () => {
           this.beforeCall('stopContainer', id)
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || container?.state !== 'running') return
@@ -193,7 +201,7 @@ export class SceneRuntime {
           this.exit(container, endsInTime ? 0 : KILLED)
         }),
       removeContainer: (id) =>
-        call(50, () => {
+        call(`removeContainer(${id})`, 50, () => {
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || !container) return
           kill(sandbox, container)

@@ -31,6 +31,26 @@ export function workerScenes(scene: DefineScene): Scene[] {
         await judge.run(REACTION_MS)
       },
     }),
+    scene('a call of the runtime that fails is made again', WORKERS, {
+      scenario:
+        'Three pods run, and are deleted, one after the other. For the first, startContainer fails once. For the ' +
+        'second, stopContainer does, and for the third, removeSandbox.',
+      rule: 'Any call can fail. Do not go on as if it had worked: the next pass makes it again.',
+      async play(world) {
+        world.start()
+        for (const [at, failing] of ['startContainer', 'stopContainer', 'removeSandbox'].entries()) {
+          world.runtime.beforeCall = (call) => {
+            if (call !== failing) return
+            world.runtime.beforeCall = () => {}
+            throw new Error('the runtime does not answer')
+          }
+          const pod = world.addPod(`web-${at + 1}`)
+          await world.runningAgain(pod)
+          world.deletePod(pod, 60)
+          await world.gone(pod, 60_000)
+        }
+      },
+    }),
     scene('pods do not wait for each other', WORKERS, {
       scenario:
         'One pod needs a minute to pull its image, and one needs a minute to end. Meanwhile, a third pod is ' +

@@ -11,7 +11,7 @@ import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { storeName } from '#simulators/api-server/store.ts'
 import { readyOf, renewTimeProblem, whyNotGone, whyNotRegistered, whyNotRunning, whyNotUnready } from './checks.ts'
-import { deletionProblem, sandboxProblem, startProblem, stopProblem } from './rules.ts'
+import { countProblem, deletionProblem, sandboxProblem, startProblem, stopProblem } from './rules.ts'
 import { type SceneContainer, SceneRuntime } from './runtime.ts'
 
 export type Kubelet = (context: Context, machine: Machine) => Promise<void>
@@ -26,7 +26,11 @@ export const DEFAULT_GRACE_MS = 30_000
 const MAX_HEARTBEAT_GAP_MS = 20_000
 
 export class KubeletWorld extends FakeCluster {
-  readonly machine = { name: 'node-1', ip: '10.244.0.11', allocatable: { cpu: '4', memory: '8Gi', pods: '110' } }
+  readonly machine = {
+    name: 'node-1',
+    ip: '10.244.0.11',
+    allocatable: Object.freeze({ cpu: '4', memory: '8Gi', pods: '110' }),
+  }
   readonly runtime: SceneRuntime
   isKubeletUp = false
   kubeletKills = 0
@@ -53,7 +57,7 @@ export class KubeletWorld extends FakeCluster {
       },
     })
     this.onChange<Pod>(resources.pods, (change) => {
-      if (change.isYours) report(deletionProblem(this, change))
+      if (change.isYours) report(deletionProblem(this, change) ?? countProblem(this, change))
     })
   }
 
