@@ -63,7 +63,7 @@ function withJson<Sent, Received>(socket: TLSSocket): JsonSocket<Sent, Received>
   return {
     send(value) {
       if (socket.writableLength > MAX_UNSENT_BYTES) socket.destroy()
-      else socket.write(`${JSON.stringify(value)}\n`)
+      else socket.write(lineOf(value))
     },
     onValue(listener) {
       lines.on('line', (line) => {
@@ -74,6 +74,11 @@ function withJson<Sent, Received>(socket: TLSSocket): JsonSocket<Sent, Received>
     },
     onClose: (listener) => void socket.once('close', listener),
   }
+}
+
+/** JSON allows Unicode's own line separators in a string, but `readline` ends a line at them. */
+function lineOf(value: unknown): string {
+  return `${JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`
 }
 
 /** Undefined for half a line, which a sender leaves when it is killed. */
