@@ -1615,6 +1615,182 @@
   file: small-etcd.ts
   find: "(old?.modRevision ?? 0) !== modRevision"
   replace: "(old || value !== undefined) && (old?.modRevision ?? 0) !== modRevision"
+- step: "1.14"
+  name: ticks-at-each-message
+  mistake: Ticks whenever a message arrives, so the time of Raft runs too fast.
+  caughtBy: ticks at the pace
+  file: small-etcd.ts
+  find: raft.step(message)
+  replace: raft.step(message); raft.tick()
+- step: "1.14"
+  name: advances-twice
+  mistake: Calls advance twice for one Ready.
+  caughtBy: elects a leader
+  file: small-etcd.ts
+  find: raft.advance(ready)
+  replace: raft.advance(ready); raft.advance(ready)
+- step: "1.14"
+  name: changes-its-ready
+  mistake: Takes the messages out of the Ready, which it may only read.
+  caughtBy: elects a leader
+  file: small-etcd.ts
+  find: of ready.messages)
+  replace: of (ready.messages as never[]).splice(0))
+- step: "1.14"
+  name: throws-in-a-timer
+  mistake: Throws the error of a timeout in a timer, which ends the process in a cluster.
+  caughtBy: confirms no write
+  file: small-etcd.ts
+  find: writes.set(id, undefined)
+  replace: "writes.set(id, undefined)\n    clock.setTimer(TIMEOUT_MS - 1, () => { if (writes.has(id)) throw new Error('request timed out') })"
+- step: "1.14"
+  name: revision-of-a-change-is-a-string
+  mistake: "Reports the revision of a change as a string, so a client takes \"10\" for less than \"9\"."
+  caughtBy: reports new changes
+  file: small-etcd.ts
+  find: "onChange(change)\n"
+  replace: "onChange({ ...change, revision: String(change.revision) as never })\n"
+- step: "1.14"
+  name: revision-of-a-key-is-a-string
+  mistake: Lists the revision of a key as a string, which no later comparison matches.
+  caughtBy: lists what was written
+  file: small-etcd.ts
+  find: history.length, items }
+  replace: "history.length, items: items.map((each) => ({ ...each, modRevision: String(each.modRevision) as never })) }"
+- step: "1.14"
+  name: revisions-from-the-clock
+  mistake: Takes revisions from its own clock, so they differ between the members.
+  caughtBy: answers on every member
+  file: small-etcd.ts
+  find: const revision = history.length + 1
+  replace: const revision = Math.max(clock.now(), (history.at(-1)?.revision ?? 0) + 1)
+  prepare:
+    - find: "revision: history.length, items"
+      replace: "revision: history.at(-1)?.revision ?? 0, items"
+- step: "1.14"
+  name: deletion-has-no-new-revision
+  mistake: Does not count a deletion as a change.
+  caughtBy: the revision of the whole store
+  file: small-etcd.ts
+  find: "if (value === undefined) keys.delete(key)\n    else"
+  replace: "if (value === undefined && keys.delete(key)) return { succeeded: true, revision: history.length }\n   "
+- step: "1.14"
+  name: empty-value-deletes
+  mistake: Takes the empty string for a deletion.
+  caughtBy: takes any string
+  file: small-etcd.ts
+  find: if (value === undefined) keys
+  replace: if (!value) keys
+- step: "1.14"
+  name: list-finds-the-prefix-anywhere
+  mistake: Lists keys that have the prefix in their middle.
+  caughtBy: lists what was written
+  file: small-etcd.ts
+  find: "=> key.startsWith(prefix)"
+  replace: "=> key.includes(prefix)"
+- step: "1.14"
+  name: watch-finds-the-prefix-anywhere
+  mistake: Reports keys that have the prefix in their middle.
+  caughtBy: keeps two watches apart
+  file: small-etcd.ts
+  find: change.key.startsWith(prefix)
+  replace: change.key.includes(prefix)
+- step: "1.14"
+  name: change-without-previous
+  mistake: Leaves the old value out of a change.
+  caughtBy: reports new changes
+  file: small-etcd.ts
+  find: ", previous: old?.value }"
+  replace: " }"
+- step: "1.14"
+  name: list-is-ahead-of-its-keys
+  mistake: Gives a list the index of the log as its revision, so a watch from there skips a change.
+  caughtBy: continues where a list has ended
+  file: small-etcd.ts
+  find: "revision: history.length, items"
+  replace: "revision: appliedIndex, items"
+- step: "1.14"
+  name: advances-before-the-disk-has-it
+  mistake: Tells Raft that a Ready is done while the disk still writes its entries.
+  caughtBy: promises only what is on its disk
+  file: small-etcd.ts
+  find: "await doWork(ready)\n        raft.advance(ready)"
+  replace: "raft.advance(ready)\n        await doWork(ready)"
+- step: "1.14"
+  name: timeout-is-a-refusal
+  mistake: "Answers \"not succeeded\" after a timeout, although the write may still happen."
+  caughtBy: confirms no write
+  file: small-etcd.ts
+  find: "return writes.get(id)!\n    }"
+  replace: "return writes.get(id)!\n    } catch {\n      return { succeeded: false }\n    }"
+- step: "1.14"
+  name: write-gives-up-early
+  mistake: Gives a write less than a second.
+  caughtBy: at least a second
+  file: small-etcd.ts
+  find: "value }\n    const deadline = clock.now() + TIMEOUT_MS"
+  replace: "value }\n    const deadline = clock.now() + 700"
+- step: "1.14"
+  name: list-gives-up-early
+  mistake: Gives a list less than a second.
+  caughtBy: at least a second
+  file: small-etcd.ts
+  find: "TIMEOUT_MS\n    reads"
+  replace: "700\n    reads"
+- step: "1.14"
+  name: gives-up-after-six-seconds
+  mistake: Lets a request wait longer than five seconds.
+  caughtBy: confirms no write
+  file: small-etcd.ts
+  find: TIMEOUT_MS = 3_000
+  replace: TIMEOUT_MS = 6_000
+- step: "1.14"
+  name: deadline-begins-again
+  mistake: Starts a new deadline when a leader is known.
+  caughtBy: counts the wait for a leader
+  file: small-etcd.ts
+  find: while (!writes.get(id)) await sleepOrGiveUp(deadline)
+  replace: "const later = clock.now() + TIMEOUT_MS\n      while (!writes.get(id)) await sleepOrGiveUp(later)"
+- step: "1.14"
+  name: list-waits-forever-for-a-leader
+  mistake: Has no deadline while a list waits for a leader.
+  caughtBy: while there is no leader
+  file: small-etcd.ts
+  find: readIndex(id)) await sleepOrGiveUp(deadline)
+  replace: readIndex(id)) await sleep()
+- step: "1.14"
+  name: list-waits-forever-for-its-entries
+  mistake: Has no deadline while a list waits for the entries up to its index.
+  caughtBy: entries never arrive
+  file: small-etcd.ts
+  find: reads.get(id)!) await sleepOrGiveUp(deadline)
+  replace: reads.get(id)!) await sleep()
+- step: "1.14"
+  name: one-answer-for-all-lists
+  mistake: Takes the answer to an earlier readIndex for all lists that wait, also for those that began later.
+  caughtBy: answer to an earlier list
+  file: small-etcd.ts
+  find: if (reads.has(context)) reads.set(context, index)
+  replace: for (const [id, known] of reads) reads.set(id, known ?? index)
+- step: "1.14"
+  name: trusts-a-recent-answer
+  mistake: Skips readIndex if the last answer is less than 200 ms old.
+  caughtBy: answer to an earlier list
+  file: small-etcd.ts
+  find: reads.set(id, undefined)
+  replace: "reads.set(id, clock.now() - answeredMs < 200 ? 0 : undefined)"
+  prepare:
+    - find: if (reads.has(context)) reads.set(context, index)
+      replace: if (reads.has(context) && reads.get(context) === undefined) { answeredMs = clock.now(); reads.set(context, index) }
+    - find: "  let appliedIndex = 0\n"
+      replace: "  let appliedIndex = 0\n  let answeredMs = 0\n"
+- step: "1.14"
+  name: proposes-again
+  mistake: Proposes a write again after a second without an answer, so it can happen twice.
+  caughtBy: carries out a write only once
+  file: small-etcd.ts
+  find: writes.set(id, undefined)
+  replace: "writes.set(id, undefined)\n    clock.setTimer(1_000, () => writes.has(id) && raft.propose(JSON.stringify(command)))"
 - step: "1.1"
   name: forgets-its-vote-after-a-refusal
   mistake: Forgets its vote when it refuses a candidate whose log is behind.

@@ -1,6 +1,7 @@
 /** Starts a member of the small etcd of step 1.14 from its flags. */
 import { randomInt, randomUUID } from 'node:crypto'
 import { holdPorts } from '#etcd/given/server/hold-ports.ts'
+import { memberOf } from '#etcd/given/small/member-of.ts'
 import type { restoreRaft } from '#etcd/given/small/restore-raft.ts'
 import { startMember } from '#etcd/small-etcd.ts'
 import { systemClock as clock } from '#kit/contracts/clock.ts'
@@ -41,7 +42,7 @@ export async function startSmallMember(
     process.exit(1)
   })
   const raft = restore(flags.name, [...peerUrls.keys()], records, randomInt(2 ** 31))
-  const member = startMember({ raft, disk, network, clock, uniqueId: () => randomUUID() })
+  const member = startMember(memberOf({ raft, disk, network, clock, uniqueId: () => randomUUID() }))
   const store: typeof member = {
     // The learner's member may be an instance of a class, whose methods a spread would lose.
     compareAndPut: (...args) => member.compareAndPut(...args),

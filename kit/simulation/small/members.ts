@@ -5,11 +5,13 @@
  */
 import type { Message, RaftStatus } from '#etcd/given/raft/messages.ts'
 import type { DiskRecord, Member, SmallRaft } from '#etcd/given/small/member.ts'
+import { memberOf } from '#etcd/given/small/member-of.ts'
 import { restoreRaft } from '#etcd/given/small/restore-raft.ts'
+import type { Entropy } from '#kit/contracts/entropy.ts'
 import type { Random } from '#simulators/random.ts'
 import type { EventLoop } from '../event-loop.ts'
 import type { Process } from '../process.ts'
-import { seededRandom } from '../seeded-entropy.ts'
+import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 
 export const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'] as const
 
@@ -32,12 +34,13 @@ export class Members {
   readonly #loop: EventLoop
   readonly #random: Random
   readonly #lives = new Map<string, Life>()
-  #ids = 0
+  readonly #ids: Entropy
 
   constructor(loop: EventLoop, seed: number, voters: readonly string[] = MEMBERS) {
     this.voters = voters
     this.#loop = loop
     this.#random = seededRandom(seed, 'small etcd')
+    this.#ids = seededEntropy(seed, 'ids of the small etcd')
   }
 
   /** What a member is handed for one life. */
@@ -48,12 +51,11 @@ export class Members {
     this.#lives.set(name, life)
     process.onEnd(() => this.#lives.delete(name))
     let diskFreeMs = 0
-    const append = ({ hardState, entries }: DiskRecord) => {
-      const record = { hardState, entries: [...entries] }
+    const append = (record: DiskRecord) => {
       diskFreeMs = Math.max(diskFreeMs, this.#loop.now()) + this.diskMsOf(name)
       return process.sleep(diskFreeMs - this.#loop.now()).then(() => void records.push(record))
     }
-    return {
+    return memberOf({
       raft,
       disk: { append },
       network: {
@@ -61,8 +63,8 @@ export class Members {
         onMessage: (listener) => void life.listeners.push(listener),
       },
       clock: process.clock,
-      uniqueId: () => `request-${++this.#ids}`,
-    }
+      uniqueId: () => this.#ids.uuid(),
+    })
   }
 
   /** Of the members that run. */

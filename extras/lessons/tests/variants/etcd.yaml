@@ -367,7 +367,7 @@ read-index:
     fails: and the other list after
   - wrong: reads its old keys at the deadline
     edits: [["while (appliedIndex < reads.get(id)!) await sleepOrGiveUp(deadline)", "while (appliedIndex < reads.get(id)! && clock.now() < deadline) await sleep()"]]
-    fails: has answered without the confirmed write of /a
+    fails: 'has answered \[\]'
   - wrong: waits for exactly that entry
     edits: [["appliedIndex < reads", "appliedIndex !== reads"]]
     fails: has failed after 3\d\d\d ms

@@ -1,11 +1,12 @@
 /** The later stages: one fault after the other, and then all together. */
+import { TICK_MS } from '#etcd/given/small/member.ts'
 import { about } from '#simulation/judge/finding.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
 import { playRandomRun } from './random-run.ts'
 import { expectNoSharedCounter } from './shared-counter.ts'
-import { DEADLINE_MS, type EtcdWorld, type Request } from './world.ts'
+import { DEADLINE_MS, type EtcdWorld, MIN_TIMEOUT_MS, type Request } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
   'A follower that is behind': [
@@ -25,6 +26,35 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         release()
         await world.answerTo(request)
         expectItems(world, request, [item('/a', 'new', revision)])
+      },
+    },
+    {
+      title: 'does not use the answer to an earlier list',
+      scenario:
+        "The answer to a follower's readIndex is slow. Meanwhile, a write is confirmed without this follower. " +
+        'A second list begins there before the answer arrives, and a third one just after it.',
+      rule:
+        'An answer to readIndex says how far the log was committed when you asked. ' +
+        'A list that has begun later needs a later question.',
+      source: "Ongaro's thesis §6.4",
+      async play(world, { leader, follower }) {
+        const { judge, members } = world
+        const { delayOf } = members
+        judge.note('each answer to readIndex takes 600 ms')
+        members.delayOf = (message) => (message.type === 'ReadIndexResponse' ? 600 : delayOf(message))
+        world.sendList(follower, '/')
+        await judge.run(250)
+        const release = holdEntriesFor(world, follower)
+        const revision = await world.write(leader, '/a', 0, 'new')
+        const second = world.sendList(follower, '/')
+        await judge.run(400)
+        const third = world.sendList(follower, '/')
+        await judge.run(200)
+        release()
+        for (const request of [second, third]) {
+          await world.end(request)
+          if (request.answer) expectItems(world, request, [item('/a', 'new', revision)])
+        }
       },
     },
     {
@@ -163,6 +193,21 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'gives Raft at least a second to answer',
+      scenario: 'The leader can reach nobody, and does not know it. A client writes and lists through it.',
+      rule: 'If Raft accepts a request at once, it gets at least a second to answer. A real disk can be that slow.',
+      source: "Ongaro's thesis §6.2",
+      async play(world, { leader }) {
+        await world.judge.run(500)
+        cutOff(world, leader)
+        const requests = [world.sendWrite(leader, '/a', 0, 'alone'), world.sendList(leader, '/')]
+        // A member that counts ticks may be one tick early.
+        await world.judge.run(MIN_TIMEOUT_MS - TICK_MS - 1)
+        const early = requests.find(({ state }) => state === 'failed')
+        if (early) world.failFor(early, `has failed after only ${early.tookMs} ms, with "${early.error}".`)
+      },
+    },
+    {
       title: 'lists nothing old, although it believes that it leads',
       scenario:
         'The leader is cut off, and does not notice. The others elect a new one, and change a key. ' +
@@ -235,6 +280,42 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         world.cutOff.clear()
         world.members.delayOf = (message) => (message.from === follower ? undefined : delayOf(message))
         await expectErrors(world, requests, 2_500)
+      },
+    },
+    {
+      title: 'ends a list whose entries never arrive',
+      scenario: 'No new entry reaches one follower. A write is confirmed without it. Then a client lists there.',
+      rule: 'The five seconds also hold while a list waits until this member has applied the index of its read.',
+      source: "Ongaro's thesis §6.4",
+      async play(world, { leader, follower }) {
+        holdEntriesFor(world, follower)
+        const revision = await world.write(leader, '/a', 0, 'new')
+        const request = world.sendList(follower, '/')
+        await world.end(request)
+        if (request.answer) expectItems(world, request, [item('/a', 'new', revision)])
+      },
+    },
+    {
+      title: 'carries out a write only once',
+      scenario:
+        'A follower passes on the creation of a key, and never gets the entry. ' +
+        'While its client waits, another client deletes the key.',
+      rule:
+        'A proposal without an answer may be committed already. ' +
+        'If it takes effect a second time, it undoes a confirmed write.',
+      source: "Ongaro's thesis §6.3",
+      async play(world, { leader, follower }) {
+        const { judge } = world
+        await judge.run(500)
+        holdEntriesFor(world, follower)
+        const { id, text, changes } = world.watch(leader, '/', 0)
+        const request = world.sendWrite(follower, '/a', 0, 'once')
+        await judge.eventually(() => (changes[0] ? undefined : about(id, `${text} has not reported /a.`)), 3_000)
+        await world.write(leader, '/a', changes[0]!.revision, undefined)
+        await world.end(request)
+        await judge.run(500)
+        if (changes.filter(({ value }) => value === 'once').length > 1)
+          world.failFor(request, 'has created the key a second time, after its deletion was confirmed.')
       },
     },
   ],

@@ -1,8 +1,9 @@
 /** Stands between your code and what it is handed. It counts the calls, and checks the promises that Raft relies on. */
 import type { Entry, Message, Ready } from '#etcd/given/raft/messages.ts'
-import type { Member } from '#etcd/given/small/member.ts'
+import type { DiskRecord, Member } from '#etcd/given/small/member.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { Members } from '#simulation/small/members.ts'
+import { CallLog } from './call-log.ts'
 
 const NO_CALLS = { tick: 0, ready: 0, advance: 0, send: 0, step: 0, propose: 0, readIndex: 0 }
 
@@ -11,6 +12,8 @@ export class RaftMonitor {
   checksDisks = false
   /** The data that the members have proposed, the oldest first. */
   readonly proposals: string[] = []
+  /** By member. */
+  readonly logs = new Map<string, CallLog>()
   readonly #judge: Judge
   readonly #members: Members
   readonly #calls = { ...NO_CALLS }
@@ -33,7 +36,11 @@ export class RaftMonitor {
   }
 
   observe(name: string, member: Member): Member {
-    const { raft, network } = member
+    const { raft, disk, network } = member
+    const log = this.logs.get(name) ?? new CallLog(this.#judge)
+    this.logs.set(name, log)
+    log.add(() => 'starts')
+    const report = (message: string) => this.#judge.report(message, this.#judge.caller())
     const counted =
       <Args extends unknown[], Result>(call: keyof typeof NO_CALLS, run: (...args: Args) => Result) =>
       (...args: Args) => {
@@ -45,43 +52,58 @@ export class RaftMonitor {
       ...member,
       raft: {
         tick: counted('tick', () => raft.tick()),
-        step: counted('step', (message: Message) => raft.step(message)),
+        step: counted('step', (message: Message) => {
+          log.addMessage('receives', message)
+          raft.step(message)
+        }),
         propose: counted('propose', (data: string) => {
           this.proposals.push(data)
-          return raft.propose(data)
+          const isTaken = raft.propose(data)
+          if (isTaken) log.add(() => `proposes ${data}`)
+          return isTaken
         }),
-        readIndex: counted('readIndex', (id: string) => raft.readIndex(id)),
+        readIndex: counted('readIndex', (id: string) => {
+          const isTaken = raft.readIndex(id)
+          if (isTaken) log.add(() => `calls readIndex("${id}")`)
+          return isTaken
+        }),
         hasReady: () => raft.hasReady(),
         status: () => raft.status(),
         ready: counted('ready', () => {
           if (open) {
-            this.#judge.report(
+            report(
               `${name} has called ready() again before advance(). Then Raft hands out the same entries twice. ` +
                 'Finish one Ready before you take the next, also while the disk is writing.',
-              this.#judge.caller(),
             )
           }
           open = raft.ready()
+          log.addReady(open)
           this.#announceLeader(name, member)
           return open
         }),
         advance: counted('advance', (ready: Ready) => {
+          if (!open) report(`${name} has called advance() without a new Ready. Call it once for each ready().`)
           const last = ready.entries.at(-1)
           if (this.checksDisks && last && !this.#hasEntry(name, last)) {
-            this.#judge.report(
-              `${name} has called advance(), but entry ${last.index} of that Ready is not on its disk.`,
-              this.#judge.caller(),
-            )
+            report(`${name} has called advance(), but entry ${last.index} of that Ready is not on its disk.`)
           }
           open = undefined
           raft.advance(ready)
         }),
       },
+      disk: {
+        append(record: DiskRecord) {
+          const saved = disk.append(record)
+          log.addRecord(record, saved)
+          return saved
+        },
+      },
       network: {
         ...network,
         send: counted('send', (message: Message) => {
+          log.addMessage('sends', message)
           const problem = this.checksDisks && this.#brokenPromise(message)
-          if (problem) this.#judge.report(problem, this.#judge.caller())
+          if (problem) report(problem)
           network.send(message)
         }),
       },

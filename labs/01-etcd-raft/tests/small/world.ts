@@ -5,8 +5,9 @@
 
 import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
+import { frozenCopy } from '#kit/frozen-copy.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import { about } from '#simulation/judge/finding.ts'
+import { about, type FullFinding } from '#simulation/judge/finding.ts'
 import type { Judge, SimulatedTime } from '#simulation/judge/judge.ts'
 import { Process } from '#simulation/process.ts'
 import { MEMBERS, Members } from '#simulation/small/members.ts'
@@ -31,6 +32,7 @@ export interface Request<Answer> {
   error?: string
   /** How long the client has waited for the answer or the error. */
   tookMs?: number
+  endedAtMs?: number
 }
 
 export interface Watch {
@@ -45,7 +47,7 @@ export const CLUSTER = 'cluster'
 /** Each request ends within five seconds. A member may notice that they are over only with one of the next ticks. */
 export const DEADLINE_MS = 5_000 + 2 * TICK_MS
 /** A member may give up on a request after this time. No scene needs an answer that takes longer. */
-const MIN_TIMEOUT_MS = 1_000
+export const MIN_TIMEOUT_MS = 1_000
 
 export class EtcdWorld implements SimulatedTime {
   readonly judge: Judge
@@ -71,6 +73,7 @@ export class EtcdWorld implements SimulatedTime {
     this.members.delayOf = (message) =>
       this.cutOff.has(message.from) || this.cutOff.has(message.to) ? undefined : delayOf(message)
     judge.follow(this)
+    judge.describeMoment = (finding) => this.#describeMoment(finding)
   }
 
   get elapsedMs(): number {
@@ -79,6 +82,14 @@ export class EtcdWorld implements SimulatedTime {
 
   runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
     return this.loop.run(timeoutMs, isDone)
+  }
+
+  /** Each message about one member begins with its name, or with one of its requests or watches. */
+  #describeMoment({ message, about }: FullFinding): string[] {
+    const name = /^(?:After [\d.]+ seconds: )?(etcd-\d)/.exec(message)?.[1]
+    const request = this.requests.find(({ id }) => id === about?.id)
+    const lines = name && this.monitor.logs.get(name)?.lines(request?.endedAtMs)
+    return lines ? [[`The last calls of ${name}, without ticks and heartbeats:`, ...lines].join('\n')] : []
   }
 
   get running(): string[] {
@@ -92,7 +103,8 @@ export class EtcdWorld implements SimulatedTime {
 
   start(...names: readonly string[]): void {
     for (const name of names) {
-      const process = new Process(this.loop, this.judge.log)
+      const process = new Process(this.loop, this.judge.log, (error) => this.judge.reportUncaught(error))
+      process.onEnd(() => this.monitor.logs.get(name)!.addCrash())
       const member = this.monitor.observe(name, this.members.handTo(name, process))
       const start = (seams: Member) => this.judge.start(this.#startMember, seams)
       const store = this.recording ? this.recording.start(name, member, start) : start(member)
@@ -169,14 +181,20 @@ export class EtcdWorld implements SimulatedTime {
 
   watch(name: string, prefix: string, revision: number): Watch {
     const text = `${name}: watch(${show(prefix)}, ${revision})`
+    const id = `watch ${this.watches.length}`
     const changes: Change[] = []
     this.judge.record(text)
-    const stop = this.#running.get(name)!.store.watch(prefix, revision, (change) => {
-      changes.push({ ...change })
+    const stop = this.#running.get(name)!.store.watch(prefix, revision, (reported) => {
+      const change = frozenCopy(reported)
+      if (!Number.isInteger(change?.revision)) {
+        const message = `${text} has reported ${show(change)}. The type Change says what it must report.`
+        return this.judge.report(about(id, message))
+      }
+      changes.push(change)
       this.judge.record(`${text} reports ${describeChange(change)}`)
     })
     if (typeof stop !== 'function') this.judge.fail(`${text} must return a function that stops it.`)
-    const watch = { id: `watch ${this.watches.length}`, text, changes, stop }
+    const watch = { id, text, changes, stop }
     this.watches.push(watch)
     return watch
   }
@@ -200,14 +218,14 @@ export class EtcdWorld implements SimulatedTime {
     const sentAtMs = this.loop.elapsedMs
     const settle = (result: Partial<Request<Answer>>, text: string) => {
       if (request.state !== 'waiting') return
-      Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs })
+      Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs, endedAtMs: this.loop.elapsedMs })
       this.judge.record(`${request.text} → ${text}`)
     }
     this.judge.record(request.text)
     process.onEnd(() => settle({ state: 'failed', error: 'crashed' }, 'the member has crashed'))
     const answered = (answer: Answer) => {
       const text = describe(answer)
-      if (text) settle({ state: 'answered', answer: structuredClone(answer) }, text)
+      if (text) settle({ state: 'answered', answer }, text)
       else
         this.judge.report(
           about(id, `${request.text} has answered ${show(answer)}. The type Store says what it must return.`),
@@ -217,7 +235,8 @@ export class EtcdWorld implements SimulatedTime {
       if (error instanceof TypeError || error instanceof ReferenceError) this.judge.log.error(describeCall(call), error)
       settle({ state: 'failed', error: error instanceof Error ? error.message : String(error) }, String(error))
     }
-    void (async () => ask(store))().then(answered, failed)
+    // In a cluster, a client gets each answer as JSON.
+    void (async () => frozenCopy(await ask(store)))().then(answered, failed)
     return request
   }
 }
@@ -240,6 +259,7 @@ function describeOutcome(outcome: Outcome | undefined): string | undefined {
 
 function describeListing(listing: Listing | undefined): string | undefined {
   if (!Number.isInteger(listing?.revision) || !Array.isArray(listing?.items)) return undefined
+  if (listing.items.some((item) => typeof item?.modRevision === 'string')) return undefined
   return `${describeItems(listing.items)} at revision ${listing.revision}`
 }
 
