@@ -22,7 +22,6 @@ export const REAL_TIME_ERROR = 'RealTimeError'
 
 const FRAME = /:\d+:\d+\)?$/
 const COMPONENT_FILE = /[/\\](labs[/\\]\d\d-[\w-]+[/\\]src|solutions[/\\]\d\d-[\w-]+)[/\\]|data:text\/javascript;base64/
-const FILE_OF_FRAME = /([^\s(@]+):\d+:\d+\)?$/
 
 let simulateElsewhere: Simulate | undefined
 let restore = () => {}
@@ -78,7 +77,11 @@ function replace(owner: object, key: string, create: (real: AnyFunction) => AnyF
 /** In a sandbox's bundle, the component is in the same file as this function, and nothing else there uses real time. */
 function isCalledByComponent({ stack = '' }: Error): boolean {
   const [here = '', caller = ''] = stack.split('\n').filter((line) => FRAME.test(line))
-  const fileOf = (frame: string) => FILE_OF_FRAME.exec(frame)?.[1]
+  const fileOf = (frame: string) =>
+    frame
+      .replace(FRAME, '')
+      .split(/[\s(@]/)
+      .at(-1)
   // WebKit has no place for the kit's own frames.
   return COMPONENT_FILE.test(here) || COMPONENT_FILE.test(caller) || (caller !== '' && fileOf(here) === fileOf(caller))
 }
