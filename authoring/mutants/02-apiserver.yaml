@@ -1671,6 +1671,244 @@
   file: small-api-server.ts
   find: "{ ...spec, clusterIP: spec?.clusterIP ??"
   replace: "{ clusterIP: spec?.clusterIP ??"
+- step: "2.19"
+  name: create-loses-the-kind
+  mistake: Stores a new object without its kind and apiVersion, so kubectl cannot read it.
+  caughtBy: all that the client has sent
+  file: small-api-server.ts
+  find: "= { ...sent, metadata: { ...sent.metadata, ...identity } }"
+  replace: "= { ...sent, kind: undefined, apiVersion: undefined, metadata: { ...sent.metadata, ...identity } }"
+- step: "2.19"
+  name: create-loses-the-owner
+  mistake: Keeps only some metadata of a new object, so a pod loses its owner.
+  caughtBy: all that the client has sent
+  file: small-api-server.ts
+  find: "{ ...sent.metadata, ...identity }"
+  replace: "{ ...sent.metadata, ...identity, ownerReferences: undefined }"
+- step: "2.19"
+  name: time-of-its-start
+  mistake: Asks for the time only once, so all objects are as old as the server.
+  caughtBy: a time and a suffix of its own
+  file: small-api-server.ts
+  find: "creationTimestamp: timestamp() }"
+  replace: "creationTimestamp: startedAt }"
+  prepare:
+    - find: "  async function create("
+      replace: "  const startedAt = timestamp()\n  async function create("
+- step: "2.19"
+  name: one-suffix-for-all
+  mistake: Draws one suffix at its start, so the second generated name is taken.
+  caughtBy: a time and a suffix of its own
+  file: small-api-server.ts
+  find: generateName + randomSuffix()
+  replace: generateName + suffix
+  prepare:
+    - find: "  async function create("
+      replace: "  const suffix = randomSuffix()\n  async function create("
+- step: "2.19"
+  name: keeps-the-uid-of-a-copy
+  mistake: Keeps the uid that a client has sent with a new object.
+  caughtBy: deletes the object that the client means
+  file: small-api-server.ts
+  find: "uid: newUid()"
+  replace: "uid: sent.metadata?.uid ?? newUid()"
+- step: "2.19"
+  name: new-pod-keeps-its-status
+  mistake: Lets a new pod claim that it runs.
+  caughtBy: begins a pod as Pending
+  file: small-api-server.ts
+  find: "object.status = { phase: 'Pending' }"
+  replace: "object.status = { phase: 'Pending', ...Object(object.status) }"
+- step: "2.19"
+  name: headless-gets-an-address
+  mistake: Gives an address to a Service whose clusterIP is None.
+  caughtBy: an address of its own
+  file: small-api-server.ts
+  find: spec?.clusterIP ?? (await claimClusterIp())
+  replace: await claimClusterIp()
+- step: "2.19"
+  name: addresses-for-each-namespace
+  mistake: Keeps addresses unique only within a namespace.
+  caughtBy: keeps an address taken
+  file: small-api-server.ts
+  find: "`/cluster-ips/${ip}`"
+  replace: "`/cluster-ips${prefix}${ip}`"
+  prepare:
+    - find: "claimClusterIp(): Promise"
+      replace: "claimClusterIp(prefix: string): Promise"
+    - find: await claimClusterIp()
+      replace: await claimClusterIp(ref.prefix)
+- step: "2.19"
+  name: frees-the-address-before-deleting
+  mistake: Gives the address of a Service back before it knows that the deletion succeeds.
+  caughtBy: keeps an address taken
+  file: small-api-server.ts
+  find: "options: DeleteOptions): Promise<Item> {"
+  replace: "options: DeleteOptions): Promise<Item> {\n    const ip = ((await get(ref)) as Service).spec?.clusterIP\n    const [claim] = ip ? (await store.list(`/cluster-ips/${ip}`)).items : []\n    if (claim) await store.compareAndPut(claim.key, claim.modRevision, undefined)"
+- step: "2.19"
+  name: list-ignores-selectors
+  mistake: Lists objects that do not match the selectors.
+  caughtBy: lists what matches
+  file: small-api-server.ts
+  find: "items: selected"
+  replace: "items: objects"
+- step: "2.19"
+  name: list-has-only-metadata
+  mistake: Lists objects without their spec and status.
+  caughtBy: lists what matches
+  file: small-api-server.ts
+  find: "items: selected"
+  replace: "items: selected.map(({ metadata }) => ({ metadata }))"
+- step: "2.19"
+  name: failed-list-is-empty
+  mistake: Answers with an empty list when the store has failed.
+  caughtBy: a failed read
+  file: small-api-server.ts
+  find: await store.list(prefix)
+  replace: "await store.list(prefix).catch(() => ({ revision: 1, items: [] }))"
+- step: "2.19"
+  name: update-loses-the-owner
+  mistake: Takes only labels and annotations from the metadata of an update.
+  caughtBy: change the owner
+  file: small-api-server.ts
+  find: "    uid: old.metadata.uid,"
+  replace: "    ownerReferences: old.metadata.ownerReferences,\n    uid: old.metadata.uid,"
+- step: "2.19"
+  name: update-erases-the-mark
+  mistake: Lets an update take back the deletion of a pod.
+  caughtBy: keeps a deleted pod
+  file: small-api-server.ts
+  find: "deletionTimestamp: old.metadata.deletionTimestamp"
+  replace: "deletionTimestamp: sent.metadata?.deletionTimestamp && old.metadata.deletionTimestamp"
+- step: "2.19"
+  name: update-sets-the-creation-time
+  mistake: Lets an update change the creationTimestamp.
+  caughtBy: what only the server sets
+  file: small-api-server.ts
+  find: "creationTimestamp: old.metadata.creationTimestamp"
+  replace: "creationTimestamp: sent.metadata?.creationTimestamp ?? old.metadata.creationTimestamp"
+- step: "2.19"
+  name: update-changes-a-pod
+  mistake: Refuses another spec for a pod only in a patch, and not in an update.
+  caughtBy: in an update, too
+  file: small-api-server.ts
+  find: return patch(ref, () => sent)
+  replace: "return ref.kind === 'Pod' && !ref.isStatus ? change(ref, (old) => ({ ...withServerFields(old, sent), status: old.status })) : patch(ref, () => sent)"
+- step: "2.19"
+  name: same-spec-skips-the-preconditions
+  mistake: Accepts an update with an old version if its content is the present one.
+  caughtBy: an update that changes nothing
+  file: small-api-server.ts
+  find: const sent = applyPatch(old)
+  replace: "const sent = applyPatch(old)\n      if (!ref.isStatus && isSameJson({ ...withServerFields(old, sent), status: old.status }, old)) return old"
+- step: "2.19"
+  name: writes-and-hides-it
+  mistake: Writes an unchanged object, and answers with its old version.
+  caughtBy: writes nothing if nothing changes
+  file: small-api-server.ts
+  find: if (isSameJson(next, old)) return old
+  replace: if (isSameJson(next, old)) return store.compareAndPut(keyOf(ref), Number(old.metadata.resourceVersion), encode(old)).then(() => old)
+- step: "2.19"
+  name: same-manifest-rewrites-a-service
+  mistake: Compares a Service before it has put the address back, so each manifest counts as a change.
+  caughtBy: the same manifest of a Service
+  file: small-api-server.ts
+  find: if (isSameJson(next, old)) return old
+  replace: if (isSameJson(next, old) && ref.kind !== 'Service') return old
+- step: "2.19"
+  name: ignores-the-grace-period-of-the-request
+  mistake: Always takes the grace period from the pod's spec.
+  caughtBy: keeps a deleted pod
+  file: small-api-server.ts
+  find: options.gracePeriodSeconds ?? spec?.terminationGracePeriodSeconds
+  replace: "options.gracePeriodSeconds === 0 ? 0 : spec?.terminationGracePeriodSeconds"
+- step: "2.19"
+  name: marks-again
+  mistake: Gives a pod a new deletionTimestamp with each deletion.
+  caughtBy: keeps a deleted pod
+  file: small-api-server.ts
+  find: if (old.metadata.deletionTimestamp) return old
+  replace: ""
+- step: "2.19"
+  name: mark-loses-the-status
+  mistake: Drops the status of a pod when it marks the pod for deletion.
+  caughtBy: that it binds or marks
+  file: small-api-server.ts
+  find: return { ...old, metadata }
+  replace: "return { ...old, metadata, status: undefined }"
+- step: "2.19"
+  name: binding-loses-the-status
+  mistake: Drops the status of a pod when it binds the pod.
+  caughtBy: that it binds or marks
+  file: small-api-server.ts
+  find: "nodeName: binding.target.name } }"
+  replace: "nodeName: binding.target.name }, status: undefined }"
+- step: "2.19"
+  name: binding-without-preconditions
+  mistake: Binds a new pod for a scheduler that means an earlier one.
+  caughtBy: binds a pod once
+  file: small-api-server.ts
+  find: checkPreconditions(ref, old, binding.metadata)
+  replace: ""
+- step: "2.19"
+  name: deleted-has-its-old-version
+  mistake: Sends DELETED with the last version of the object, so a client that resumes gets the event again.
+  caughtBy: sends an event for each change
+  file: small-api-server.ts
+  find: "type: 'DELETED', object: before"
+  replace: "type: 'DELETED', object: decode(previous!, revision - 1)"
+- step: "2.19"
+  name: added-has-only-metadata
+  mistake: Sends a new object without its spec and status.
+  caughtBy: sends an event for each change
+  file: small-api-server.ts
+  find: "'ADDED', object: after"
+  replace: "'ADDED', object: wasSelected ? after : { metadata: after.metadata }"
+- step: "2.19"
+  name: watch-never-stops
+  mistake: Keeps watching the store for a client that has stopped.
+  caughtBy: sends an event for each change
+  file: small-api-server.ts
+  find: return { create, get, list, watch,
+  replace: "return { create, get, list, watch: (...args) => (watch(...args), () => {}),"
+- step: "2.19"
+  name: compares-versions-as-strings
+  mistake: "Compares versions as strings, so \"1000\" comes before \"999\"."
+  caughtBy: one more digit
+  file: small-api-server.ts
+  find: const before = previous
+  replace: "if (String(revision) <= version) return\n      const before = previous"
+- step: "2.19"
+  name: throws-in-a-watch
+  mistake: Throws in the callback of the store's watch, which ends the process in a cluster.
+  caughtBy: sends what enters and leaves
+  file: small-api-server.ts
+  find: before !== undefined && matches(before)
+  replace: "after && matches(after) ? before !== undefined && matches(before) : matches(before!)"
+- step: "2.19"
+  name: reads-from-a-cache
+  mistake: Finds objects in a cache that a watch fills, so a new object of another server is not found.
+  caughtBy: changes reach it late
+  file: small-api-server.ts
+  find: const { items } = await store.list(keyOf(ref))
+  replace: "const listed = await store.list(keyOf(ref))\n    const items = listed.items.filter(({ key }) => seen.has(key))"
+  prepare:
+    - find: "  async function create("
+      replace: "  const seen = new Set<string>()\n  store.watch('/registry/', 0, ({ key }) => seen.add(key))\n  async function create("
+- step: "2.19"
+  name: failed-write-counts-as-done
+  mistake: Answers with success when the store has failed.
+  caughtBy: never reaches the store
+  file: small-api-server.ts
+  find: store.compareAndPut(keyOf(ref), revision, json)
+  replace: "store.compareAndPut(keyOf(ref), revision, json).catch(() => ({ succeeded: true, revision }))"
+- step: "2.19"
+  name: failed-create-is-already-exists
+  mistake: Answers with AlreadyExists when the store has failed.
+  caughtBy: whose outcome is unknown
+  file: small-api-server.ts
+  find: const outcome = await store.compareAndPut(keyOf(ref), 0, encode(object))
+  replace: "const outcome = await store.compareAndPut(keyOf(ref), 0, encode(object)).catch(() => ({ succeeded: false as const }))"
 - step: "2.1"
   name: selector-names-the-namespace
   mistake: Takes the namespace from the field selector of a list of namespaces.

@@ -455,7 +455,7 @@ cluster-ip:
       - ["await claimClusterIp()", "await claimClusterIp(sent.metadata?.namespace)"]
       - ["function claimClusterIp()", "function claimClusterIp(namespace)"]
       - ["/cluster-ips/${ip}", "/cluster-ips/${namespace}/${ip}"]
-    fails: The store has two Services with the address
+    fails: Both Services have the address
   - wrong: gives up after three draws
     edits: [["MAX_CLAIMS = 100", "MAX_CLAIMS = 3"]]
     fails: create .* answered with InternalError

@@ -3,7 +3,7 @@
 import type { Item } from '#apiserver/given/small/api.ts'
 import { about } from '#simulation/judge/finding.ts'
 import { playRandomRun } from './random-run.ts'
-import { create, get, list, patch, pod, service, specOf } from './requests.ts'
+import { bind, create, get, label, list, patch, pod, remove, service, specOf } from './requests.ts'
 import type { ServerScene } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
@@ -37,6 +37,29 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           taints.map(({ key }) => key),
           ['old', 'new'],
         )
+      },
+    },
+    {
+      title: 'confirms no write that never reaches the store',
+      scenario: 'A pod is created, labeled, bound and deleted. Each write is lost on its first way to the store.',
+      rule: 'If the store rejects, let its error pass. The write may not have happened.',
+      source: "Ongaro's thesis §6.3",
+      async play(world) {
+        const calls = [
+          create('pods', pod('web')),
+          label('pods/web', { a: '1' }),
+          bind('web', 'node-1'),
+          remove('pods/web'),
+        ]
+        for (const call of calls) {
+          const { revision } = world.store
+          world.judge.note('the next write is lost')
+          world.nextWrite.A = 'is lost'
+          const request = await world.end(world.send(call))
+          if (request.refusal) await world.ask(call)
+          else if (world.store.revision === revision)
+            world.failFor(request, `"${request.text}" has succeeded, but the store has not changed.`)
+        }
       },
     },
     {

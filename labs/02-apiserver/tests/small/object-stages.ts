@@ -1,6 +1,6 @@
 /** The first stages: objects are created, read and deleted. */
 import type { Item } from '#apiserver/given/small/api.ts'
-import { type Call, create, get, list, pod, remove, replicaSet } from './requests.ts'
+import { type Call, create, get, list, OWNER, pod, remove, replicaSet } from './requests.ts'
 import type { ApiServerWorld, ServerScene } from './world.ts'
 
 export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
@@ -91,6 +91,35 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'keeps all that the client has sent',
+      scenario: 'A controller creates a pod with a label, an annotation and an owner.',
+      rule: 'A new object is stored as it was sent, with the fields that the server adds.',
+      source: 'API conventions, Metadata',
+      async play(world) {
+        const metadata = { labels: { app: 'web' }, annotations: { note: 'new' }, ownerReferences: [OWNER] }
+        await world.ask(create('pods', pod('web', metadata)))
+        const web = await world.ask(get('pods/web'))
+        world.expectSame('the kind', web.kind, 'Pod')
+        world.expectSame('the apiVersion', web.apiVersion, 'v1')
+        for (const [field, sent] of Object.entries({ ...metadata, namespace: 'default' })) {
+          world.expectSame(`metadata.${field}`, Object(web.metadata)[field], sent)
+        }
+      },
+    },
+    {
+      title: 'gives each object a time and a suffix of its own',
+      scenario: 'A client creates a pod with a generateName. Two seconds later, it creates another on the same server.',
+      rule: 'The creationTimestamp is the time of the creation. Each generated name gets a new suffix.',
+      source: 'API conventions, Metadata',
+      async play(world) {
+        const call = create('pods', pod(undefined, { generateName: 'web-' }))
+        await world.ask(call)
+        await world.judge.run(2_000)
+        const { metadata } = await world.ask(call)
+        world.expectSame('metadata.creationTimestamp', metadata.creationTimestamp, '2026-01-01T00:00:02Z')
+      },
+    },
+    {
       title: 'takes the name from the client, and the time from its own clock',
       scenario: 'A client creates a copy of an old pod. The copy has a name, a generateName and a creationTimestamp.',
       rule:
@@ -120,6 +149,8 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         await expectList(world, list('pods', {}, ''), [db, web, cart])
         await expectList(world, list('pods', { labelSelector: 'app=web' }), [web])
         await expectList(world, list('services'), [])
+        const { items } = await world.ask(list('pods', {}, 'shop'))
+        world.expectSame('the listed spec of cart', (items as Item[])[0]?.spec, cart.spec)
       },
     },
     {

@@ -36,6 +36,17 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'refuses another spec for a pod in an update, too',
+      scenario: 'A client sends a pod back with another restartPolicy.',
+      rule: 'Another spec for a pod is invalid, in an update as in a patch.',
+      source: 'kubernetes pod/strategy.go',
+      async play(world) {
+        const web = await world.ask(create('pods', pod('web')))
+        const call = update('pods/web', withSpec(web, { restartPolicy: 'Never' }))
+        await world.expectRefusal(call, 'Invalid', "it changes a pod's spec")
+      },
+    },
+    {
       title: 'lets a kubelet write the status of a pod',
       scenario: 'A kubelet reports that web runs. The spec in its request differs from that of the pod.',
       rule: 'A write of the status changes only the status. So the spec in it does not matter, even for a pod.',
@@ -119,6 +130,21 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'keeps the status of a pod that it binds or marks',
+      scenario: 'A pod is bound. Its kubelet reports that it runs. Then a user deletes it.',
+      rule: 'A binding sets the node, and a deletion sets the mark. The status stays as it is.',
+      source: 'API conventions, Spec and Status',
+      async play(world) {
+        const phase = async () => Object((await world.ask(get('pods/web'))).status).phase
+        await world.ask(create('pods', pod('web')))
+        await world.ask(bind('web', 'node-1'))
+        world.expectSame('status.phase after the binding', await phase(), 'Pending')
+        await world.ask(patch('pods/web/status', { status: { phase: 'Running' } }))
+        await world.ask(remove('pods/web'))
+        world.expectSame('status.phase after the deletion', await phase(), 'Running')
+      },
+    },
+    {
       title: 'removes at once what no kubelet has to stop',
       scenario: 'A user deletes a pod without a node, a ReplicaSet, and a pod whose spec has a grace period of 0.',
       rule: 'Only a pod with a node and a grace period above 0 stays after its deletion.',
@@ -190,6 +216,33 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         const db = specOf(await world.ask(create('services', service('db'))))
         await world.end(world.send(patch('services/db', { spec: { clusterIP: web.clusterIP } })))
         world.expectSame('the cluster IP of db', specOf(await world.ask(get('services/db'))).clusterIP, db.clusterIP)
+      },
+    },
+    {
+      title: 'writes nothing for the same manifest of a Service',
+      scenario: 'A Service is created from a manifest without a cluster IP, and then replaced by the same manifest.',
+      rule: 'The Service keeps its address, so nothing changes. Then nothing is written.',
+      source: 'apiserver etcd3/store.go, GuaranteedUpdate',
+      async play(world) {
+        const created = await world.ask(create('services', service('web')))
+        const { metadata } = await world.ask(update('services/web', service('web')))
+        world.expectSame('the version after the update', metadata.resourceVersion, created.metadata.resourceVersion)
+      },
+    },
+    {
+      title: 'keeps an address taken, in all namespaces, while its Service exists',
+      scenario:
+        'A deletion of the Service web is refused. Then a Service in another namespace draws the address of web.',
+      rule: 'No two Services have the same cluster IP, whichever namespaces they are in.',
+      source: 'Service ClusterIP allocation',
+      async play(world) {
+        const used = String(specOf(await world.ask(create('services', service('web')))).clusterIP)
+        const deletion = remove('services/web', { preconditions: { uid: 'earlier' } })
+        await world.expectRefusal(deletion, 'Conflict', 'it means another Service')
+        world.clusterIps.push(used)
+        const cart = { ...service('cart'), metadata: { name: 'cart', namespace: 'shop' } }
+        const { clusterIP } = specOf(await world.ask(create('services', cart)))
+        if (clusterIP === used) world.judge.fail(`Both Services have the address ${clusterIP}.`)
       },
     },
     {

@@ -150,6 +150,18 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'knows an object whose changes reach it late',
+      scenario: "The store's watches lag by half a second. A client creates web through A, and asks B for it at once.",
+      rule: 'NotFound says that there is no such object. A cache cannot know that, because it may be behind the store.',
+      source: 'API concepts, Semantics for get and list',
+      async play(world) {
+        world.judge.note('each change takes half a second to reach a watch of the store')
+        world.changeDelayMs = 500
+        await world.ask(create('pods', pod('web')))
+        await world.ask(get('pods/web'), 'B')
+      },
+    },
+    {
       title: 'gives no address to two Services',
       scenario:
         'A and B each create a Service, and both draw the same random address. The writes of B reach the store first.',

@@ -10,6 +10,8 @@ export interface Call extends ApiCall {
   readonly text: string
 }
 
+export const OWNER = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'owner', controller: true }
+
 type Query = Readonly<Record<string, string>>
 
 /** @param what "pods", "pods/web" or "pods/web/status" */

@@ -2,12 +2,11 @@
 import { StatusError } from '#kit/api/status-error.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
 import type { Process } from '#simulation/process.ts'
-import type { ApiServerWorld, Request, ServerName } from './world.ts'
+import type { ApiServerWorld, Request, ServerName, Write } from './world.ts'
 
 /** The store, as a sender or a receiver of messages. */
 export const STORE = 'the store'
 const LATE_MS = 500
-const CHANGE_DELAY_MS = 2
 
 export function connectToStore(
   world: ApiServerWorld,
@@ -48,7 +47,7 @@ export function connectToStore(
     },
 
     async compareAndPut(key, modRevision, value) {
-      const write = { key, caller: judge.caller(), hasSucceeded: false }
+      const write: Write = { key, value, caller: judge.caller(), hasSucceeded: false }
       const request = presentRequest()
       if (request) request.write = write
       const fate = world.nextWrite[server]
@@ -56,8 +55,11 @@ export function connectToStore(
       const verb = value === undefined ? 'delete' : 'put'
       const text = `${verb} ${nameOf(key)} if ${modRevision === 0 ? 'it is new' : `it has ${modRevision}`}`
       await travel(server, STORE, text, fate === 'is late' ? LATE_MS : undefined)
+      if (fate === 'is lost') throw timeout()
+      write.previous = store.keys.get(key)?.value
       const outcome = await store.compareAndPut(key, modRevision, value)
       write.hasSucceeded = outcome.succeeded
+      if (outcome.succeeded) write.revision = outcome.revision
       const result = outcome.succeeded ? `revision ${outcome.revision}` : 'not succeeded'
       judge.record(`  store: ${server} ${verb}s ${key} if it has revision ${modRevision} → ${result}`)
       await travel(STORE, server, result)
@@ -72,7 +74,7 @@ export function connectToStore(
         underWay.push(change)
         const message = judge.messages.send(STORE, server, `change ${change.revision}`)
         const withdraw = process.onEnd(message.lose)
-        process.plan(CHANGE_DELAY_MS, undefined, () => {
+        process.plan(world.changeDelayMs, undefined, () => {
           withdraw()
           message.deliver()
           return isOpen && onChange(underWay.shift()!)

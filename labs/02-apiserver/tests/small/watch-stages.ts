@@ -29,6 +29,7 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           event('DELETED', changed, String(world.store.revision)),
         ])
         world.expectSame('the object of the second event', watcher.events[1]!.object, changed)
+        world.expectSame('the object of the first event', watcher.events[0]!.object, created)
         world.judge.note('the client stops its watch, and opens and stops another')
         watcher.stop()
         const second = await startWatcher(world, watch('pods', resourceVersion), 'B')
@@ -89,6 +90,22 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           event('MODIFIED', created, bound),
           event('DELETED', relabeled),
         ])
+      },
+    },
+    {
+      title: 'goes on when versions get one more digit',
+      scenario: 'The store has the revision 998. A client lists and watches. Then three pods are created.',
+      rule: 'Revisions are numbers. As strings, "1000" would come before "999".',
+      source: 'API concepts, Resource versions',
+      async play(world) {
+        world.store.revision = 997
+        await world.ask(create('pods', pod('old')))
+        const { resourceVersion } = (await world.ask(list('pods'))).metadata
+        const watcher = await startWatcher(world, watch('pods', resourceVersion))
+        const events = []
+        for (const name of ['web', 'db', 'cart'])
+          events.push(event('ADDED', await world.ask(create('pods', pod(name)))))
+        await expectEvents(world, watcher, events)
       },
     },
     {

@@ -10,13 +10,14 @@ import { isSameJson } from '#kit/api/same-json.ts'
 import type { StatusReason } from '#kit/api/status-error.ts'
 import type { ApiResponse, RequestHandler } from '#kit/contracts/apiserver.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import { about } from '#simulation/judge/finding.ts'
+import { about, type FullFinding } from '#simulation/judge/finding.ts'
 import type { Caller, Judge } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { Process } from '#simulation/process.ts'
 import { seededEntropy, seededRandom } from '#simulation/seeded-entropy.ts'
 import { requestOf } from '#simulators/memory-client.ts'
 import { MemoryStore } from '#simulators/small-store.ts'
+import { explainWrite } from './explain-write.ts'
 import type { Call } from './requests.ts'
 import { connectToStore } from './store-connection.ts'
 import type { Watcher } from './watcher.ts'
@@ -42,7 +43,17 @@ export interface Request {
   /** The revision of the key that the server has last read for it. */
   readRevision?: number | undefined
   /** The last write that the server has sent for it. */
-  write?: { readonly key: string; readonly caller: Caller; hasSucceeded: boolean }
+  write?: Write
+}
+
+export interface Write {
+  readonly key: string
+  readonly value: string | undefined
+  readonly caller: Caller
+  /** The value that the key had when the write reached the store. */
+  previous?: string | undefined
+  hasSucceeded: boolean
+  revision?: number
 }
 
 export class ApiServerWorld {
@@ -51,13 +62,15 @@ export class ApiServerWorld {
   /** The store has been in use for a while, so its revisions do not begin at 1. */
   readonly store = new MemoryStore(100)
   /** What happens to the next write of a server. */
-  readonly nextWrite: Partial<Record<ServerName, 'is late' | 'loses its answer'>> = {}
+  readonly nextWrite: Partial<Record<ServerName, 'is late' | 'is lost' | 'loses its answer'>> = {}
   /** The answer to the next read of a server takes as long as a late write. */
   readonly nextRead: Partial<Record<ServerName, 'is late'>> = {}
   /** The store carries out each write of this key, and its answer is lost. */
   keyWithLostAnswers: string | undefined
   /** While this is true, each list of the store fails. */
   areListsFailing = false
+  /** How long a change takes from the store to a server that watches it. */
+  changeDelayMs = 2
   /** The next results of `randomClusterIp`. */
   readonly clusterIps: string[] = []
   readonly requests: Request[] = []
@@ -70,6 +83,7 @@ export class ApiServerWorld {
     this.judge = judge
     this.#startApiServer = startApiServer
     judge.follow(this)
+    judge.describeMoment = (finding) => this.#describeMoment(finding)
     this.restart('A')
     this.restart('B')
   }
@@ -82,10 +96,18 @@ export class ApiServerWorld {
     return this.loop.run(timeoutMs, isDone)
   }
 
+  /** A wrong event names the version of its write. A wrong answer to a read most often comes from the last write. */
+  #describeMoment({ about, message }: FullFinding): string[] {
+    const writes = this.requests.filter(({ call }) => call.method !== 'GET')
+    const version = Number(/(?:ADDED|MODIFIED|DELETED) \S+ with version (\d+)/.exec(message)?.[1])
+    const request = writes.find(({ id, write }) => id === about?.id || write?.revision === version) ?? writes.at(-1)
+    return request ? [explainWrite(request)] : []
+  }
+
   restart(name: ServerName): void {
     this.#servers.get(name)?.process.kill()
     const { judge } = this
-    const process = new Process(this.loop, judge.log)
+    const process = new Process(this.loop, judge.log, (error) => judge.reportUncaught(error))
     const server = serverOf(
       connectToStore(this, name, process, seededRandom(judge.seed, `store ${this.#starts}`)),
       process.clock,

@@ -1,5 +1,5 @@
 /** The stage in which objects change, one request at a time. */
-import { create, get, label, patch, replicaSet, specOf, update, withSpec } from './requests.ts'
+import { create, get, label, OWNER, patch, replicaSet, specOf, update, withSpec } from './requests.ts'
 import type { ServerScene } from './world.ts'
 
 export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
@@ -78,6 +78,19 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.expectSame('the list of endpoints', slice.endpoints, endpoints)
         world.expectSame('metadata.labels', slice.metadata.labels ?? {}, {})
         world.expectSame('metadata.annotations', slice.metadata.annotations, { c: 'd' })
+      },
+    },
+    {
+      title: 'lets an update change the owner',
+      scenario: 'A controller adopts an EndpointSlice: its update adds an owner.',
+      rule: 'An update changes all metadata, except the fields that the server has set.',
+      source: 'API conventions, Metadata',
+      async play(world) {
+        const slice = { metadata: { name: 'web' }, addressType: 'IPv4', endpoints: [] }
+        await world.ask(create('endpointslices', slice))
+        await world.ask(update('endpointslices/web', { ...slice, metadata: { name: 'web', ownerReferences: [OWNER] } }))
+        const { metadata } = await world.ask(get('endpointslices/web'))
+        world.expectSame('metadata.ownerReferences', metadata.ownerReferences, [OWNER])
       },
     },
     {
@@ -176,6 +189,18 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
             web.metadata.resourceVersion,
           )
         }
+      },
+    },
+    {
+      title: 'checks the preconditions of an update that changes nothing',
+      scenario: 'Two clients read web, and both update it to two replicas, one after the other.',
+      rule: 'An update whose precondition does not hold is a conflict, whatever its content is.',
+      source: 'API conventions, Concurrency Control and Consistency',
+      async play(world) {
+        const read = await world.ask(create('replicasets', replicaSet('web', 1)))
+        const call = update('replicasets/web', withSpec(read, { replicas: 2 }))
+        await world.ask(call)
+        await world.expectRefusal(call, 'Conflict', 'the object has changed since')
       },
     },
     {
