@@ -13,7 +13,7 @@
 import { relative } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { readCatalog } from '#course/catalog.ts'
-import { labProjects } from '#course/runner/testing/lab-projects.ts'
+import { labProjects, NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import { withKitTests } from '#testing/kit-projects.ts'
@@ -35,7 +35,9 @@ const wantsKitTests = isNpmTest || Boolean(process.env.LAB_MINE) || namesKitTest
 
 sayWhatIsJudged()
 
-export default wantsKitTests ? withKitTests(ownLabs, ownProjects) : defineConfig({ test: { projects: ownProjects } })
+export default wantsKitTests
+  ? withKitTests(ownLabs, ownProjects)
+  : defineConfig({ test: { ...NO_MODULE_CACHE, projects: ownProjects } })
 
 /** In a line, once: `npm test` loads this file three times. Standard output may belong to a reporter. */
 function sayWhatIsJudged(): void {

@@ -15,6 +15,7 @@ import { dirname, join, relative } from 'node:path'
 import { type Plugin, type Rollup, transformWithOxc } from 'vite'
 import { createVitest, type TestModule } from 'vitest/node'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
+import { NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
 import { listenForSigns, SignsOfLife, WorkClock } from '#course/runner/testing/signs-of-life.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
@@ -56,11 +57,11 @@ export async function createVariantRunner<Test extends VariantTest>(
   const all: Test[] = []
   let report: (module: TestModule) => void = () => {}
   const vitest = await createVitest(
-    'test',
     {
       config: false,
       root,
       watch: false,
+      ...NO_MODULE_CACHE,
       silent: true,
       pool: 'threads',
       isolate: false,
@@ -132,8 +133,9 @@ export async function createVariantRunner<Test extends VariantTest>(
   }
 }
 
+/** The text may reach from the name of a suite into that of its test. Vitest joins them with ` > `. */
 function patternOf(text: string): RegExp {
-  return new RegExp(text.replace(/[^\w ]/g, '\\$&'))
+  return new RegExp(text.split(' ').map(RegExp.escape).join(' (?:> )?'))
 }
 
 /** Serves the texts of changed files, and gives separate names to them and to the files that import them. */

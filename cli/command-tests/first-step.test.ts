@@ -58,6 +58,12 @@ describe('a bare Vitest', { timeout: 0 }, () => {
     expect(status).toBe(1)
   })
 
+  it('refuses to run in the folder of a lab, where it would judge the solutions', () => {
+    const { status, stderr } = vitest({}, 'run', '--root', 'labs/03-scheduler', 'step-1-queue')
+    expect(stderr).toContain('Start it in the folder that contains vitest.config.ts.')
+    expect(status).toBe(1)
+  })
+
   it("lists the labs' tests, and none of the kit's", () => {
     const files = vitest({}, 'list', '--filesOnly').stdout.trim().split('\n')
     expect(files.filter((file) => !/ labs\/[^/]+\/tests\//.test(file))).toEqual([])

@@ -115,7 +115,14 @@ describe.each(sampledForms)('the package from $form', ({ form, install }) => {
     })
 
     it('passes the tests in Vitest', async () => {
-      const report = await node('node_modules/vitest/vitest.mjs', 'run', '--reporter=json', '--testTimeout=0')
+      await node(
+        'node_modules/vitest/vitest.mjs',
+        'run',
+        '--reporter=json',
+        '--outputFile=report.json',
+        '--testTimeout=0',
+      )
+      const report = readFileSync(join(project, 'report.json'), 'utf8')
       expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 5 })
     })
 

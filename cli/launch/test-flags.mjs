@@ -9,13 +9,14 @@ const OWN_FLAGS_WITH_VALUE = ['--part', '--share', '--step']
 /** Vitest may not be installed yet, so its flags are listed here. A test compares them with its help. */
 export const VITEST_FLAGS = `
   -r --root -c --config -u --update -w --watch -t --testNamePattern --dir --ui --open --api --silent
-  --hideSkippedTests --reporter --outputFile --coverage --mode --isolate --globals --dom --browser --pool --execArgv
-  --vmMemoryLimit --fileParallelism --maxWorkers --environment --passWithNoTests --logHeapUsage --detectAsyncLeaks
-  --allowOnly --dangerouslyIgnoreUnhandledErrors --shard --changed --sequence --inspect --inspectBrk --testTimeout
-  --hookTimeout --bail --retry --diff --exclude --expandSnapshotDiff --disableConsoleIntercept --typecheck --project
-  --slowTestThreshold --teardownTimeout --cache --maxConcurrency --expect --printConsoleTrace --includeTaskLocation
+  --hideSkippedTests --reporter --outputFile --coverage --mode --isolate --globals --injectCjsGlobals --dom --browser
+  --pool --execArgv --vmMemoryLimit --fileParallelism --maxWorkers --environment --passWithNoTests --logHeapUsage
+  --detectAsyncLeaks --allowOnly --dangerouslyIgnoreUnhandledErrors --shard --changed --sinceLastRun --lastFailed
+  --sequence --inspect --inspectBrk --testTimeout --hookTimeout --bail --retry --repeats --diff --exclude
+  --expandSnapshotDiff --disableConsoleIntercept --typecheck -p --project --slowTestThreshold --teardownTimeout
+  --cache --maxConcurrency --fsModuleCache --fsModuleCachePath --expect --printConsoleTrace --includeTaskLocation
   --attachmentsDir --run --no-color --clearScreen --configLoader --standalone --mergeReports --listTags --clearCache
-  --tagsFilter --strictTags --experimental -h --help
+  --tagsFilter --strictTags --sharedViteServer --experimental -h --help
 `
   .trim()
   .split(/\s+/)

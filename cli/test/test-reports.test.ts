@@ -33,7 +33,7 @@ it('reports failures of tests, hooks and imports, and lists the files', async ()
   const write = (text: string) => (output += text)
   const reporters = [reportFailuresAtOnce(write), reportProgress('Tests', write)]
   const options = { root, reporters, globals: true, watch: false, isolate: false, maxWorkers: 1 }
-  const vitest = await createVitest('test', { ...options, config: false })
+  const vitest = await createVitest({ ...options, config: false })
   onTestFinished(() => vitest.close())
 
   const { testModules } = await vitest.runTestSpecifications(await vitest.globTestSpecifications())
@@ -71,7 +71,7 @@ it('skips and names what a sampled run leaves out, and refuses a misspelt tag of
   let output = ''
   const reporters = [reportFailuresAtOnce((text) => (output += text))]
   const options = { root, reporters, globals: true, watch: false, isolate: false, maxWorkers: 1 }
-  const vitest = await createVitest('test', { ...options, tags: defineTags(true), config: false })
+  const vitest = await createVitest({ ...options, tags: defineTags(true), config: false })
   onTestFinished(() => vitest.close())
 
   const { testModules } = await vitest.runTestSpecifications(await vitest.globTestSpecifications())

@@ -14,6 +14,7 @@ import {
   type ViteUserConfig,
 } from 'vitest/config'
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node'
+import { NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { JUNK_FILES } from '#kit/system/junk-files.ts'
 import { learnersFiles, withSlashes } from '#loading/component-sources.ts'
@@ -97,6 +98,9 @@ export function withKitTests(
     ],
     tags: defineTags(isSampled),
     pool: 'forks',
+    // This is the default. Unless it is stated, Vitest advises against it after a run.
+    isolate: true,
+    ...NO_MODULE_CACHE,
     execArgv: [...SHORT_RUN_FLAGS],
     // No test depends on how fast the machine is; a busy one must not make it red.
     // A test that hangs ends after four minutes, though.
@@ -113,10 +117,14 @@ export function withKitTests(
       NODE_COMPILE_CACHE: '',
     },
   }
-  // With `extends: true`, Vitest would load this configuration, and so read all test files, again for each project.
+  // Without `extends: false`, Vitest would load this configuration, and so read all test files, again for each project.
   const projects = Object.entries(PROJECTS).map(([name, settings]): TestProjectInlineConfiguration => {
     const include = files.filter(({ project }) => project === name).map(({ path }) => path)
-    return { plugins: [learnersFiles(process.env.LAB_MINE)], test: mergeConfig({ ...common, name, include }, settings) }
+    return {
+      extends: false,
+      plugins: [learnersFiles(process.env.LAB_MINE)],
+      test: mergeConfig({ ...common, name, include }, settings),
+    }
   })
   return { test: { ...common, sequence: { sequencer: longestFirst(files) }, projects: [...ownProjects, ...projects] } }
 }

@@ -5,7 +5,7 @@
  * broken and its source. The actual and the expected result come from the failed assertion itself. A test with several
  * checks tells with `noteRule` and `noteInput` what the next ones are about.
  */
-import { it } from 'vitest'
+import { it, type RunnerTestFile } from 'vitest'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { describeValue } from './by-meaning.ts'
 import { limitOfTest } from './timeout-factor.ts'
@@ -126,6 +126,7 @@ function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' |
     meta: { texts },
     ...(texts.timeoutMs !== undefined && { timeout: limitOfTest(texts.timeoutMs) }),
   }, async ({ task }) => {
+    refuseOtherRoot(task.file)
     failurePageWriters.length = 0
     noted = {}
     const called = new Set<string>()
@@ -159,4 +160,19 @@ function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' |
       if (called.size > 0) task.meta.called = [...called]
     }
   })
+}
+
+/**
+ * Vitest looks for its configuration only in the folder where it is started. Without ours, a lab's tests would import
+ * the solutions, and pass whatever the learner has written.
+ *
+ * @param file its name is its path from Vitest's root
+ */
+function refuseOtherRoot({ filepath, name }: RunnerTestFile): void {
+  const inLab = /(^|\/)labs\/\d\d-[^/]+\/tests\//
+  if (!inLab.test(filepath) || inLab.test(name)) return
+  throw new Error(
+    'Vitest was started inside labs/, where it would test our solutions instead of your code. ' +
+      'Start it in the folder that contains vitest.config.ts.',
+  )
 }

@@ -22,7 +22,8 @@ const NO_TIMEOUT = 0
 const POLL_TIMEOUT_MS = 30_000
 const OUT_OF_TIME = /^(Test|Hook) timed out in \d+ms/
 
-const CONFIG: TestRunnerConfig = {
+/** The type lists all settings of a worker. These are the ones that `startTests` reads. */
+const CONFIG = {
   root: '/',
   name: undefined,
   setupFiles: [],
@@ -30,7 +31,6 @@ const CONFIG: TestRunnerConfig = {
   testNamePattern: undefined,
   allowOnly: false,
   sequence: { seed: 0, hooks: 'stack', setupFiles: 'list' },
-  chaiConfig: undefined,
   maxConcurrency: 1,
   testTimeout: NO_TIMEOUT,
   hookTimeout: NO_TIMEOUT,
@@ -39,10 +39,11 @@ const CONFIG: TestRunnerConfig = {
   tags: [],
   tagsFilter: undefined,
   strictTags: false,
-}
+  taskTitleValueFormatTruncate: 40,
+} satisfies Partial<TestRunnerConfig> as unknown as TestRunnerConfig
 
-/** Vitest's assertions look this up in a process that Vitest has started. */
-const VITEST_STATE = { config: { expect: { poll: { timeout: POLL_TIMEOUT_MS } }, snapshotOptions: {} } }
+/** Vitest's runner and assertions look this up in a process that Vitest has started. */
+const VITEST_STATE = { ctx: {}, config: { expect: { poll: { timeout: POLL_TIMEOUT_MS } }, snapshotOptions: {} } }
 
 export async function runTests(path: string, importFile: () => Promise<unknown>): Promise<void> {
   const pipes = process.argv[2]!

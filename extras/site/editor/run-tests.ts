@@ -45,7 +45,8 @@ export const WIDTH = 62
 /** As in the terminal. */
 const TEST_TIMEOUT_MS = 10_000
 
-const CONFIG: TestRunnerConfig = {
+/** The type lists all settings of a worker. These are the ones that `startTests` reads. */
+const CONFIG = {
   root: ROOT,
   name: undefined,
   setupFiles: [],
@@ -53,7 +54,6 @@ const CONFIG: TestRunnerConfig = {
   testNamePattern: undefined,
   allowOnly: false,
   sequence: { seed: 0, hooks: 'stack', setupFiles: 'list' },
-  chaiConfig: undefined,
   maxConcurrency: 1,
   testTimeout: TEST_TIMEOUT_MS,
   hookTimeout: TEST_TIMEOUT_MS,
@@ -62,10 +62,11 @@ const CONFIG: TestRunnerConfig = {
   tags: [],
   tagsFilter: undefined,
   strictTags: false,
-}
+  taskTitleValueFormatTruncate: 40,
+} satisfies Partial<TestRunnerConfig> as unknown as TestRunnerConfig
 
-/** What Vitest's assertions look up in a process that Vitest has started. */
-const VITEST_STATE = { config: { expect: { poll: { timeout: TEST_TIMEOUT_MS / 2 } }, snapshotOptions: {} } }
+/** What Vitest's runner and assertions look up in a process that Vitest has started. */
+const VITEST_STATE = { ctx: {}, config: { expect: { poll: { timeout: TEST_TIMEOUT_MS / 2 } }, snapshotOptions: {} } }
 
 export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: Host): Promise<TestResults> {
   let current: RunnerTestCase | undefined

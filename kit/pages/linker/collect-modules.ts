@@ -114,7 +114,7 @@ const NEEDS_NODE = new Set(['@peculiar/x509', 'dockerode', 'esbuild', 'reflect-m
 const isOnlyInNode = (name: string) => isBuiltin(name) && name !== 'buffer'
 
 /** Both are one module: the tests and their runner must share what is declared. */
-const VITEST_RUNNER = "export { format, startTests } from 'vitest/internal/browser'"
+const VITEST_RUNNER = "export { startTests } from 'vitest/internal/browser'"
 
 async function bundlePackage(root: string, name: string): Promise<string> {
   // Many packages have no default export. It is then undefined.

@@ -47,6 +47,12 @@ const TEST_TIMEOUT_MS = 10_000
 /** Every limit becomes days, so that nothing times out at a breakpoint. A timer of Node can wait for 24 days. */
 const DEBUGGER_FACTOR = 20_000
 
+/**
+ * Vitest would keep compiled modules on the disk, and find them again by the text of their files. But our plugins give
+ * the same file other texts and other imports, depending on whose code is judged.
+ */
+export const NO_MODULE_CACHE = { fsModuleCache: false } as const
+
 export function labProjects(selection: readonly LabSteps[], options: ProjectOptions): TestProjectInlineConfiguration[] {
   const { root, plugins = [], replaced, cleanUp, isPlainVitest } = options
   // A debugger would step into the added code.
@@ -60,6 +66,7 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
     const tests = steps.flatMap(({ id, tests }) => tests.map((test) => ({ id, path: `labs/${lab.name}/${test}` })))
     const ownTests = isPlainVitest && !whole ? [`labs/${lab.name}/src/**/*.test.ts`] : []
     return {
+      extends: false,
       root,
       plugins: [...plugins, learnersFiles(String(lab.number), root, only, replaced, prepare)],
       test: {
@@ -68,8 +75,10 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
         // Quicker to start than processes, by a third of the learner's waiting time.
         pool: options.pool ?? 'threads',
         isolate: cleanUp === undefined,
+        ...NO_MODULE_CACHE,
         setupFiles: [
           ...(cleanUp ? [cleanUp] : []),
+          ...(options.pool ? [`${root}/kit/course/runner/testing/forget-replaced-files.ts`] : []),
           `${root}/kit/course/runner/testing/heartbeat.ts`,
           ...(isPlainVitest ? [`${root}/kit/course/runner/testing/plain-vitest.ts`] : []),
         ],

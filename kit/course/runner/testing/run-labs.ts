@@ -16,7 +16,7 @@ import type { Lab, Step } from '../../catalog.ts'
 import { loopFailure, type StepRun, stuckMessage } from '../outcomes/outcome.ts'
 import type { Trial } from '../parts/trials.ts'
 import { type Collector, createCollector } from './collect-outcomes.ts'
-import { type LabSteps, labProjects, type ProjectOptions } from './lab-projects.ts'
+import { type LabSteps, labProjects, NO_MODULE_CACHE, type ProjectOptions } from './lab-projects.ts'
 import {
   DEAF_AFTER_MS,
   IS_DEBUGGED,
@@ -100,16 +100,16 @@ export async function createLabRunner(
     ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread, onOutOfMemory)
     : undefined
   const vitest = await createVitest(
-    'test',
     {
       config: false,
       root,
       watch: false,
+      ...NO_MODULE_CACHE,
       maxWorkers,
       reporters: [collector.reporter],
       sequence: { sequencer: StepOrder },
       projects: labProjects(selection, { ...projectOptions, root, replaced, pool }),
-    } as Parameters<typeof createVitest>[1],
+    },
     {},
     { stdout: outputOfVitest() },
   )
@@ -168,9 +168,9 @@ function stepsByTestFile(root: string, selection: readonly LabSteps[]): Map<stri
   )
 }
 
-/** Vitest joins the names of a test and its suites with a space, where a title has a colon. */
+/** Vitest joins the names of a test and its suites with ` > `, where a title has a colon. A name may have one, too. */
 function patternOf(titles: readonly string[]): RegExp {
-  const escaped = titles.map((title) => title.replace(/[^\w :]/g, '\\$&').replaceAll(':', ':?'))
+  const escaped = titles.map((title) => title.split(': ').map(RegExp.escape).join('(?:: | > )'))
   return new RegExp(`^(?:${escaped.join('|')})$`)
 }
 

@@ -29,7 +29,7 @@ interface Thread {
 
 export class ThreadPool implements PoolRunnerInitializer {
   readonly name = 'reused-threads'
-  /** The files whose text has been replaced in some run, by absolute path. A used thread may remember another text. */
+  /** The files whose text has been replaced in some run, by absolute path. See `forget-replaced-files.ts`. */
   readonly replacedFiles = new Set<string>()
   readonly #onOutOfMemory: (file: string) => void
   readonly #keepsSpare: boolean
