@@ -1008,6 +1008,152 @@
   file: small-proxy.ts
   find: "        if (present[table][start]?.includes("
   replace: "        if (start === 'FORWARD') lines.push('-F FORWARD', `-A FORWARD -j ${chain}`)\n        if (start === 'FORWARD' || present[table][start]?.includes("
+- step: "6.14"
+  name: looks-for-its-own-spelling
+  mistake: Looks for a jump as it has written it, but iptables-save spells it differently, so the jumps pile up.
+  caughtBy: rules do not pile up
+  file: small-proxy.ts
+  find: lines.push(`-I ${start} -j ${chain}`)
+  replace: "lines.push(`-I ${start} -m comment --comment \"services\" -j ${chain}`)"
+  prepare:
+    - find: includes(`-j ${chain}`)
+      replace: "includes(`-m comment --comment \"services\" -j ${chain}`)"
+- step: "6.14"
+  name: matches-every-port
+  mistake: Translates all ports of a cluster IP.
+  caughtBy: other packets stay
+  file: small-proxy.ts
+  find: " --dport ${dport}`"
+  replace: "`"
+- step: "6.14"
+  name: ready-only-if-it-says-so
+  mistake: Leaves out an endpoint that does not say whether it is ready.
+  caughtBy: only ready pods
+  file: small-proxy.ts
+  find: endpoint.conditions?.ready === false
+  replace: "!endpoint.conditions?.ready"
+- step: "6.14"
+  name: ignores-readiness
+  mistake: Sends connections to pods that are not ready.
+  caughtBy: only ready pods
+  file: small-proxy.ts
+  find: if (endpoint.conditions?.ready === false) continue
+  replace: ""
+- step: "6.14"
+  name: only-the-first-slice
+  mistake: Looks at only one slice of a Service.
+  caughtBy: all slices of a Service count
+  file: small-proxy.ts
+  find: for (const slice of slices)
+  replace: for (const slice of slices.slice(0, 1))
+- step: "6.14"
+  name: counts-a-pod-twice
+  mistake: Gives two shares to a pod that is in two slices.
+  caughtBy: all slices of a Service count
+  file: small-proxy.ts
+  find: backends.set(ip,
+  replace: backends.set(`${ip} ${backends.size}`,
+- step: "6.14"
+  name: first-port-of-the-slice
+  mistake: Takes the first port of a slice, whatever its name is.
+  caughtBy: ports are matched by their names
+  file: small-proxy.ts
+  find: slice.ports?.find((each) => (each.name ?? '') === name)?.port
+  replace: slice.ports?.[0]?.port
+- step: "6.14"
+  name: no-name-is-another-name
+  mistake: Does not take a missing name of a port for the empty name.
+  caughtBy: a port without a name
+  file: small-proxy.ts
+  find: "(each.name ?? '') === name"
+  replace: each.name === name
+- step: "6.14"
+  name: drops-instead-of-rejecting
+  mistake: Drops the connections to a Service without pods, so clients wait for their timeout.
+  caughtBy: a Service without pods refuses
+  file: small-proxy.ts
+  find: "-j REJECT --reject-with ${reply}"
+  replace: "-j DROP"
+- step: "6.14"
+  name: rejects-only-pods
+  mistake: Rejects the connections of pods, but not those of the node itself.
+  caughtBy: a Service without pods refuses
+  file: small-proxy.ts
+  find: "['FORWARD', 'OUTPUT']"
+  replace: "['FORWARD']"
+- step: "6.14"
+  name: notices-changes-late
+  mistake: Looks at the Services only every 15 seconds.
+  caughtBy: the rules follow the changes
+  file: small-proxy.ts
+  find: await loop.run(pass)
+  replace: await loop.run(async () => { await pass(); await new Promise<void>((wake) => clock.setTimer(15_000, wake)) })
+- step: "6.14"
+  name: forgets-all-without-the-api-server
+  mistake: Takes a failed list for an empty one, so the rules vanish with the API server.
+  caughtBy: outlast the API server
+  file: small-proxy.ts
+  find: for (const service of services())
+  replace: for (const service of await context.client.list(resources.services).then(services, () => []))
+- step: "6.14"
+  name: empties-its-chain-first
+  mistake: After a change, empties its chain with one call and fills it with another, so all Services fail in between.
+  caughtBy: disturbs no other Service
+  file: small-proxy.ts
+  find: "    written = undefined"
+  replace: "    if (written && written.text !== text) await iptables.restore('*nat\\n:KUBE-SERVICES - [0:0]\\nCOMMIT\\n')\n    written = undefined"
+- step: "6.14"
+  name: keeps-old-hairpin-rules
+  mistake: Never empties its chain for MASQUERADE, so those rules pile up.
+  caughtBy: rules do not pile up
+  file: small-proxy.ts
+  find: "lines.push(`:${chain} - [0:0]`)"
+  replace: "if (chain === 'KUBE-SERVICES' || !present[table][chain]) lines.push(`:${chain} - [0:0]`)"
+- step: "6.14"
+  name: repeats-a-write-late
+  mistake: Waits 90 seconds after the first write that fails.
+  caughtBy: the first write that fails
+  file: small-proxy.ts
+  find: await write(rules, iptables)
+  replace: "await write(rules, iptables).catch(async (error) => {\n      if (!hasFailed) await new Promise<void>((wake) => clock.setTimer(90_000, wake))\n      hasFailed = true\n      throw error\n    })"
+  prepare:
+    - find: "  let written:"
+      replace: "  let hasFailed = false\n  let written:"
+- step: "6.14"
+  name: rewrites-rarely
+  mistake: Writes its rules again only after 100 seconds.
+  caughtBy: lost rules come back
+  file: small-proxy.ts
+  find: REWRITE_MS = 10_000
+  replace: REWRITE_MS = 100_000
+- step: "6.14"
+  name: stops-at-the-first-bad-service
+  mistake: Writes the rules of the Services before one that makes no sense, and leaves out those after it.
+  caughtBy: a later Service
+  file: small-proxy.ts
+  find: await loop.attempt(what, async () => addRules(rules, service, slices()))
+  replace: if (!(await loop.attempt(what, async () => addRules(rules, service, slices())))) break
+- step: "6.14"
+  name: checks-ports-only-with-pods
+  mistake: Checks the port of a Service only if it has pods, so a bad port gets into a rule for REJECT.
+  caughtBy: a bad Service without pods
+  file: small-proxy.ts
+  find: checkedPort(servicePort.port)
+  replace: "backendsOf(slices, servicePort).length > 0 ? checkedPort(servicePort.port) : servicePort.port"
+- step: "6.14"
+  name: expects-a-cluster-ip
+  mistake: Fails the whole pass at a Service without a cluster IP.
+  caughtBy: a later Service
+  file: small-proxy.ts
+  find: "      const what ="
+  replace: "      if (service.spec!.clusterIP!.startsWith('None')) continue\n      const what ="
+- step: "6.14"
+  name: expects-a-list-of-endpoints
+  mistake: Fails the whole pass at a slice whose endpoints are null.
+  caughtBy: a missing field
+  file: small-proxy.ts
+  find: "    const rules: Rules = { nat: [], filter: [] }"
+  replace: "    const rules: Rules = { nat: [], filter: [] }\n    for (const slice of slices()) void slice.endpoints.length"
 - step: "6.2"
   name: marks-every-port-of-the-cluster-ip
   mistake: Marks packets in the chain by their address alone.

@@ -1,5 +1,6 @@
 /** The simulated iptables answers as iptables 1.8.9 has answered to the same lines. */
 import { expect, it } from 'vitest'
+import { parseIptablesSave } from '#kit/contracts/proxy-rules.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 
@@ -86,4 +87,36 @@ it.each([
   ['-m recent --remove --name X', 'does not know "-m recent --remove"'],
 ])('names another spelling for %j, which only the real iptables knows', async (rule, advice) => {
   await expect(restore('nat', `-A A ${rule}`)).rejects.toThrow(advice)
+})
+
+it.each([
+  [
+    '-p TCP -d 10.96.0.10 --dport 80 -m statistic --mode random --probability 0.3333333333 -j DNAT --to 10.244.1.2:8080',
+    '-d 10.96.0.10/32 -p tcp -m tcp --dport 80 -m statistic --mode random --probability 0.33333333349 -j DNAT --to-destination 10.244.1.2:8080',
+  ],
+  [
+    '-m comment --comment "web" --destination 10.96.0.10/32 --protocol udp -m udp --destination-port 53 --jump B',
+    '-d 10.96.0.10/32 -p udp -m comment --comment web -m udp --dport 53 -j B',
+  ],
+  [
+    '-p tcp -m comment --comment "shop/web" --dport 80 --sport 5:9 -j MARK --or-mark 0x1',
+    '-p tcp -m comment --comment "shop/web" -m tcp --sport 5:9 --dport 80 -j MARK --set-xmark 0x1/0x1',
+  ],
+  [
+    '-m comment --comment a:b -j MARK --set-mark 16384',
+    '-m comment --comment "a:b" -j MARK --set-xmark 0x4000/0xffffffff',
+  ],
+  ['-d 10.244.1.2 ! -s 10.244.1.2/16 -j MASQUERADE', '! -s 10.244.0.0/16 -d 10.244.1.2/32 -j MASQUERADE'],
+  [
+    '-d 0.0.0.0/0 -p all -m mark --mark 1/1 -j MASQUERADE --random-fully',
+    '-m mark --mark 0x1/0x1 -j MASQUERADE --random-fully',
+  ],
+  ['-m mark ! --mark 1 -j RETURN', '-m mark ! --mark 0x1 -j RETURN'],
+])('prints %j as the kernel does, and deletes it by either text', async (written, printed) => {
+  const { save, restore } = simulatedIptables(new MemoryIptables())
+  await restore(`*nat\n:A - [0:0]\n:B - [0:0]\n-A A ${written}\n-A A ${written}\nCOMMIT\n`)
+  expect(parseIptablesSave(await save()).nat.A).toEqual([printed, printed])
+
+  await restore(`*nat\n-D A ${printed}\n-D A ${written}\nCOMMIT\n`)
+  expect(parseIptablesSave(await save()).nat.A).toEqual([])
 })

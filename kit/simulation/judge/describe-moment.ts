@@ -2,7 +2,17 @@
  * The part of a report that shows the moment of a failure: the last write of the learner's code, the objects as they are
  * stored, and what that code has been told of them. The timeline tells only what has changed.
  */
-import type { ApiObject, EndpointSlice, Lease, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
+import type {
+  ApiObject,
+  EndpointSlice,
+  Lease,
+  Node,
+  Pod,
+  ReplicaSet,
+  Service,
+  ServicePort,
+  Stored,
+} from '#kit/api/objects.ts'
 import { controllerOf } from '#kit/api/objects.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
 import { titleOf } from './describe-change.ts'
@@ -47,8 +57,9 @@ const FIELDS: Readonly<Record<string, (object: never) => Fields>> = {
   ReplicaSet: workloadFields,
   Deployment: workloadFields,
   Service: ({ spec }: Service) => ({
+    clusterIP: spec?.clusterIP,
     selector: pairs(spec?.selector) || 'none',
-    ports: spec?.ports?.map(({ port, targetPort }) => `${port}→${targetPort}`).join(' '),
+    ports: spec?.ports?.map(describePort).join(' '),
   }),
   EndpointSlice: ({ metadata, ports, endpoints }: EndpointSlice) => ({
     service: metadata?.labels?.['kubernetes.io/service-name'],
@@ -107,6 +118,11 @@ function fieldsOf(object: AnyObject): Fields {
     // The learner's code can write a field of any shape.
     return { is: 'malformed' }
   }
+}
+
+/** "80→8080", "dns:53/UDP→5353" */
+function describePort({ name, port, protocol = 'TCP', targetPort = port }: ServicePort): string {
+  return `${name ? `${name}:` : ''}${port}${protocol === 'TCP' ? '' : `/${protocol}`}→${targetPort}`
 }
 
 function workloadFields({ spec, status }: ReplicaSet): Fields {

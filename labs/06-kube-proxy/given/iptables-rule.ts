@@ -103,7 +103,7 @@ function isTcp(match: Match): boolean {
 
 type ParseMatch = (words: RuleWords, not: boolean) => Match[]
 
-const LONG_OPTIONS: Readonly<Record<string, string>> = {
+export const LONG_OPTIONS: Readonly<Record<string, string>> = {
   '--match': '-m',
   '--source': '-s',
   '--src': '-s',

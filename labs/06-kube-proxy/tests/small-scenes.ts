@@ -85,6 +85,21 @@ export function stagesOf(proxy: KubeProxy): Stages {
           await world.expect([world.leadsTo(WEB, 'untouched')])
         },
       }),
+      scene('a change disturbs no other Service', VIRTUAL_IPS, {
+        scenario: 'Clients keep connecting to the Service web. Meanwhile, another Service is created and deleted.',
+        rule:
+          'A connection to a Service reaches a ready pod at each moment, also between two calls of restore. ' +
+          'So replace old rules in one transaction.',
+        async play(world, judge) {
+          await serve(world, [A])
+          judge.always(world.leadsTo(WEB, at(A)))
+          world.addService('db', '10.96.0.20')
+          world.setSlice('db-1', [C])
+          await world.expect([world.leadsTo({ destination: '10.96.0.20' }, at(C))])
+          world.delete(resources.services, 'db')
+          await world.expect([world.leadsTo({ destination: '10.96.0.20' }, 'untouched')])
+        },
+      }),
       scene('a Service can come after its slice, and change its port', VIRTUAL_IPS, {
         scenario:
           'A slice exists before its Service is created. Later, the Service gets the port 81 in the place of 80.',
@@ -377,6 +392,16 @@ export function stagesOf(proxy: KubeProxy): Stages {
           await world.expect([world.leadsTo(WEB, at(B))], 2 * MINUTE_MS + CHANGE_MS)
         },
       }),
+      scene('the first write that fails is repeated within a minute', PROXIER, {
+        scenario: 'A pod is replaced. The next call of restore fails, and no other event follows.',
+        rule: 'Each write that fails is repeated within a minute.',
+        async play(world) {
+          await serve(world, [A])
+          world.failures = 1
+          world.setSlice('web-1', [B])
+          await world.expect([world.leadsTo(WEB, at(B))], MINUTE_MS + CHANGE_MS)
+        },
+      }),
       scene('lost rules come back', PROXIER, {
         scenario:
           'The node’s firewall is reloaded, and all your chains and jumps are gone. ' +
@@ -527,6 +552,25 @@ export function stagesOf(proxy: KubeProxy): Stages {
             world.addService('odd', '10.96.0.20')
             world.setSlice('odd-1', [{ addresses: [] }])
           }),
+      }),
+      scene('a bad Service without pods harms no other Service', PROXIER, {
+        scenario: 'Two Services have no slice. One has the port 65536, and the other the cluster IP "any".',
+        rule: 'A Service that makes no sense harms no other Service, also if it needs only a rule for REJECT.',
+        play: (world) =>
+          survive(world, () => {
+            world.addService('high', '10.96.0.21', [{ protocol: 'TCP', port: 65_536, targetPort: 8080 }])
+            world.addService('any', 'any')
+          }),
+      }),
+      scene('a later Service gets its rules', PROXIER, {
+        scenario: 'One Service has no cluster IP, and another has the port 65536. Then the Service web is created.',
+        rule: 'A Service that makes no sense harms no other Service, whether that comes before it or after it.',
+        async play(world) {
+          world.create(resources.services, 'alias', { spec: { type: 'ExternalName', externalName: 'example.com' } })
+          world.addService('high', '10.96.0.21', [{ protocol: 'TCP', port: 65_536, targetPort: 8080 }])
+          world.setSlice('high-1', [C])
+          await serve(world, [A])
+        },
       }),
       scene('an address cannot add words to a rule', PROXIER, {
         scenario: 'The address of an endpoint has a space and more options behind it.',

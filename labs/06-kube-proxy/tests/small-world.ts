@@ -17,6 +17,7 @@ import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding, inFull } from '#simulation/judge/finding.ts'
 import type { Caller, Check, Judge } from '#simulation/judge/judge.ts'
 import { YOU } from '#simulation/judge/messages.ts'
+import { seconds } from '#simulation/judge/timeline.ts'
 import type { Process } from '#simulation/process.ts'
 import { allWalks, type Packet, type WalkWithProbability } from '#simulators/packet-walk.ts'
 
@@ -33,6 +34,8 @@ export const NO_RULE = 'No rule takes it'
 export const REFUSED = 'Refused at once'
 /** A share of the connections may differ by this much, because probabilities are rounded. */
 const SHARE_TOLERANCE = 0.01
+/** Of the text that the proxy has last given to `restore`. */
+const SHOWN_LINES = 24
 const CLIENT_IP = '10.244.1.99'
 const NODE_IP = '10.244.0.11'
 const FOREIGN_JUMP = '-j NODE'
@@ -55,10 +58,15 @@ export class ProxyWorld extends FakeCluster {
   readonly #kernel = new MemoryIptables()
   readonly #iptables = simulatedIptables(this.#kernel)
   #refusal: string | undefined
+  #lastRestore: { readonly text: string; readonly atMs: number } | undefined
 
   constructor(judge: Judge, proxy: KubeProxy) {
     super(judge, (context, process) => judge.start(proxy, context, this.#iptablesOf(process)))
     this.#kernel.rules = FIRST_RULES
+    judge.describeMoment = (finding) => [
+      ...this.describeMoment(finding, [resources.services, resources.endpointSlices]),
+      this.#describeLastRestore(),
+    ]
   }
 
   get rules(): Rules {
@@ -200,6 +208,17 @@ export class ProxyWorld extends FakeCluster {
     }
   }
 
+  #describeLastRestore(): string {
+    if (!this.#lastRestore) return 'You have not called restore.'
+    const lines = String(this.#lastRestore.text).trim().split('\n')
+    const more = lines.length > SHOWN_LINES ? [`… and ${lines.length - SHOWN_LINES} more lines`] : []
+    return [
+      `Your last call of restore, at ${seconds(this.#lastRestore.atMs)}:`,
+      ...lines.slice(0, SHOWN_LINES),
+      ...more,
+    ].join('\n')
+  }
+
   #iptablesOf(process: Process): Iptables {
     const slowly = async <T>(work: () => Promise<T>) => {
       this.countCall()
@@ -216,6 +235,7 @@ export class ProxyWorld extends FakeCluster {
   }
 
   async #restore(text: string, caller: Caller): Promise<void> {
+    this.#lastRestore = { text, atMs: this.judge.nowMs }
     try {
       if (this.failures-- > 0) throw new Error('Another program holds the lock of iptables.')
       await this.#iptables.restore(text)

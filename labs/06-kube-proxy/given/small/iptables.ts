@@ -6,7 +6,8 @@
 export interface Iptables {
   /**
    * `iptables-save`: all rules of the tables `nat` and `filter`. `parseIptablesSave` in `#kit/contracts/proxy-rules.ts`
-   * reads this text.
+   * reads this text. The kernel has its own spelling: `-d 10.96.0.10` comes back as `-d 10.96.0.10/32`. A plain jump,
+   * such as `-j KUBE-SERVICES`, stays as it is.
    */
   save(): Promise<string>
   /**
