@@ -14,7 +14,6 @@ import type {
   Stored,
 } from '#kit/api/objects.ts'
 import { controllerOf } from '#kit/api/objects.ts'
-import type { ApiCall } from '#kit/client/rest-client.ts'
 import { titleOf } from './describe-change.ts'
 import type { FullFinding } from './finding.ts'
 import { seconds } from './timeline.ts'
@@ -22,8 +21,10 @@ import { seconds } from './timeline.ts'
 type AnyObject = Stored<ApiObject>
 type Fields = Readonly<Record<string, unknown>>
 
-export interface ServedWrite {
-  readonly call: ApiCall
+export interface SentWrite {
+  /** "POST /api/v1/namespaces/default/pods" */
+  readonly request: string
+  readonly body: unknown
   readonly atMs: number
   /** Why the API server has refused the write, if it has. */
   refusal?: string
@@ -68,13 +69,13 @@ const FIELDS: Readonly<Record<string, (object: never) => Fields>> = {
   }),
 }
 
-export function describeLastWrite({ call: { method, path, body }, atMs, refusal }: ServedWrite): string {
+export function describeLastWrite({ request, body, atMs, refusal }: SentWrite): string {
   const json = JSON.stringify(body, (field, value) => (UNCHANGING.includes(field) ? undefined : value)) ?? ''
   // A status comes last, so the middle is left out.
   const half = MAX_BODY_LENGTH / 2
   const shown = json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json
-  const lines = [`${method} ${path}`, shown, ...(refusal ? [`It was refused. ${refusal}`] : [])]
-  return [`Your last write, at ${seconds(atMs)}:`, ...lines].join('\n')
+  const lines = [request, shown, refusal && `It was refused. ${refusal}`].filter(Boolean)
+  return [`Your last write until then, at ${seconds(atMs)}:`, ...lines].join('\n')
 }
 
 /** The objects that the finding names come first. @param told what lists and watch events have shown */

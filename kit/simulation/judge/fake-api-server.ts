@@ -17,7 +17,7 @@ import { type SimStore, storeName } from '#simulators/api-server/store.ts'
 import { follow } from '#simulators/api-server/watch.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
-import type { ServedWrite } from './describe-moment.ts'
+import type { SentWrite } from './describe-moment.ts'
 import type { Caller, Judge } from './judge.ts'
 
 /** A request of the learner's code. */
@@ -80,6 +80,10 @@ export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): 
   return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
 }
 
+export function asSentWrite({ method, path, body }: ApiCall, atMs: number): SentWrite {
+  return { request: `${method} ${path}`, body, atMs }
+}
+
 export function queryOf({ query = {} }: ApiCall): URLSearchParams {
   return new URLSearchParams(Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined))
 }
@@ -96,7 +100,7 @@ export class FakeApiServer implements ApiServer {
   /** True while the store changes for the learner's code. */
   isServing = false
   /** The last write of the learner's code that has arrived. */
-  lastWrite: ServedWrite | undefined
+  lastWrite: SentWrite | undefined
   observer: ServerObserver | undefined
   /** For each open watch, how to send it a BOOKMARK. */
   readonly #bookmarkSenders = new Set<() => void>()
@@ -116,7 +120,7 @@ export class FakeApiServer implements ApiServer {
   async serve(sent: ApiCall): Promise<Answer> {
     const call = sent as JudgedCall
     this.observer?.arrives(call)
-    const write: ServedWrite = { call, atMs: this.#judge.nowMs }
+    const write = asSentWrite(call, this.#judge.nowMs)
     if (call.method !== 'GET') this.lastWrite = write
     try {
       const request = describeCall(call)

@@ -19,7 +19,7 @@ import { Process } from '../process.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 import { describeChange } from './describe-change.ts'
 import { describeLastWrite, describeObjects } from './describe-moment.ts'
-import { FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
+import { asSentWrite, FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
 import type { FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
@@ -231,6 +231,8 @@ export class FakeCluster implements SimulatedTime {
       checked = this.requests.length
       const write = fresh.find((request) => isWrite(request) && !except.includes(request.resource!))
       if (!write) return undefined
+      // The report shows this write, although it has not arrived yet.
+      this.server.lastWrite = asSentWrite(this.#connection.calls[this.requests.indexOf(write)]!, this.elapsedMs)
       this.judge.record(`you send a request to ${sentenceOf(write)}`)
       this.judge.report(`Nothing has changed, but you send a request to ${sentenceOf(write)}.`, write.caller)
       return undefined

@@ -35,6 +35,8 @@ const READS: readonly SeenRequest['verb'][] = ['get', 'list', 'watch']
 export class FakeConnection {
   /** All requests of the learner's code so far. */
   readonly requests: SeenRequest[] = []
+  /** The same requests, as they were sent. */
+  readonly calls: ApiCall[] = []
   readonly told = new ToldObjects()
   /** Each of them happens once. */
   readonly losses = new Set<Loss>()
@@ -92,6 +94,7 @@ export class FakeConnection {
   #see(sent: ApiCall): JudgedCall {
     this.#onCall()
     const call = { ...sent, number: this.requests.length, caller: this.#judge.caller() }
+    this.calls.push(call)
     this.requests.push(describeCall(call))
     return call
   }
