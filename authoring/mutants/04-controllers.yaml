@@ -2097,6 +2097,104 @@
   file: small-deployments.ts
   find: "const ready = own.reduce("
   replace: "const ready = own.slice(0, 1).reduce("
+- step: "4.20"
+  name: deletes-old-sets
+  mistake: An old ReplicaSet is deleted when it has no pods left.
+  caughtBy: a new template gets a new ReplicaSet
+  file: small-deployments.ts
+  find: "await scale(set, keep)"
+  replace: "await (keep > 0 ? scale(set, keep) : client.delete(resources.replicaSets, set.metadata))"
+- step: "4.20"
+  name: changes-the-template
+  mistake: The new template is written into the ReplicaSet that exists.
+  caughtBy: a new template gets a new ReplicaSet
+  file: small-deployments.ts
+  find: "await client.create(resources.replicaSets, replicaSetFor(deployment))"
+  replace: "const set = replicaSetFor(deployment)\n      await (own[0] ? client.update(resources.replicaSets, { ...own[0], spec: set.spec }) : client.create(resources.replicaSets, set))"
+- step: "4.20"
+  name: set-without-selector
+  mistake: A new ReplicaSet has no selector, so the API server of a cluster refuses it.
+  caughtBy: a Deployment gets a ReplicaSet
+  file: small-deployments.ts
+  find: "await client.create(resources.replicaSets, replicaSetFor(deployment))"
+  replace: "const { metadata, spec } = replicaSetFor(deployment)\n      await client.create(resources.replicaSets, { metadata, spec: { ...spec, selector: undefined } })"
+- step: "4.20"
+  name: set-with-part-of-the-template
+  mistake: A new ReplicaSet gets only the names and images of the containers.
+  caughtBy: more than its image
+  file: small-deployments.ts
+  find: "await client.create(resources.replicaSets, replicaSetFor(deployment))"
+  replace: "const set = structuredClone(replicaSetFor(deployment))\n      for (const container of set.spec!.template!.spec!.containers) delete container.env\n      await client.create(resources.replicaSets, set)"
+- step: "4.20"
+  name: compares-only-the-image
+  mistake: A template with the same image is taken for the same template.
+  caughtBy: more than its image
+  file: small-deployments.ts
+  find: "isCurrent(set, deployment))"
+  replace: "set.spec?.template?.spec?.containers[0]?.image === deployment.spec?.template.spec?.containers[0]?.image)"
+- step: "4.20"
+  name: expects-a-count-of-zero
+  mistake: A status is expected to have readyReplicas, but the API server leaves out a count of 0.
+  caughtBy: an update leaves no gap
+  file: small-deployments.ts
+  find: "wanted - readyOf(current))"
+  replace: "wanted - (current.status ? Math.min(current.status.readyReplicas!, current.spec!.replicas!) : 0))"
+- step: "4.20"
+  name: collects-for-any-kind
+  mistake: A ReplicaSet with an owner of another kind is deleted.
+  caughtBy: of the last Deployment go
+  file: small-deployments.ts
+  find: "owner?.kind !== 'Deployment'"
+  replace: "!owner"
+- step: "4.20"
+  name: failed-read-means-gone
+  mistake: A Deployment that cannot be read is taken for one that is gone.
+  caughtBy: a read that fails
+  file: small-deployments.ts
+  find: "await unlessMissing(client.get(resources.deployments, address))"
+  replace: "await client.get(resources.deployments, address).catch(() => undefined)"
+- step: "4.20"
+  name: one-failure-stops-all
+  mistake: A Deployment that fails ends the pass.
+  caughtBy: does not stop the others
+  file: small-deployments.ts
+  find: "await loop.attempt(objectKey(deployment), () => syncDeployment(deployment))"
+  replace: "await syncDeployment(deployment)"
+- step: "4.20"
+  name: grows-after-a-failed-scale-down
+  mistake: The current ReplicaSet grows although an old one could not be scaled down.
+  caughtBy: scale-down that fails
+  file: small-deployments.ts
+  find: "await scale(set, keep)"
+  replace: "await scale(set, keep).catch(() => {})"
+- step: "4.20"
+  name: all-pods-are-available
+  mistake: The status counts pods that are not ready as available.
+  caughtBy: an update is stuck
+  file: small-deployments.ts
+  find: "availableReplicas: ready,"
+  replace: "availableReplicas: own.reduce((sum, set) => sum + (set.status?.replicas ?? 0), 0),"
+- step: "4.20"
+  name: status-has-the-wanted-pods
+  mistake: The status counts the pods that the ReplicaSets want, and not those that they have.
+  caughtBy: that exist
+  file: small-deployments.ts
+  find: "updatedReplicas: current.status?.replicas ?? 0"
+  replace: "updatedReplicas: current.spec?.replicas ?? 0"
+- step: "4.20"
+  name: scales-at-rest
+  mistake: Each pass writes the ReplicaSets, also if they are right.
+  caughtBy: an update is stuck
+  file: small-deployments.ts
+  find: "if (set.spec?.replicas === replicas) return"
+  replace: ""
+- step: "4.20"
+  name: touches-pods
+  mistake: The controller deletes the pods of an old ReplicaSet itself.
+  caughtBy: never touches a pod
+  file: small-deployments.ts
+  find: "await scale(set, keep)"
+  replace: "await scale(set, keep)\n      const { items } = await client.list(resources.pods)\n      for (const pod of items) if (keep === 0 && controllerOf(pod)?.uid === set.metadata.uid) await client.delete(resources.pods, pod.metadata)"
 - step: "4.18"
   name: any-condition-means-ready
   mistake: Takes a pod for ready if any of its conditions is True.
@@ -2104,6 +2202,152 @@
   file: small-controllers.ts
   find: "?.find(({ type }) => type === 'Ready')"
   replace: "?.find((condition) => condition.status === 'True')"
+- step: "4.18"
+  name: pod-without-labels
+  mistake: A new pod lacks the labels of the template.
+  caughtBy: a ReplicaSet gets its pods
+  file: small-controllers.ts
+  find: "labels: template?.metadata?.labels,"
+  replace: ""
+- step: "4.18"
+  name: pod-in-default-namespace
+  mistake: A new pod is always in the namespace default.
+  caughtBy: in its namespace
+  file: small-controllers.ts
+  find: "namespace: set.metadata.namespace,"
+  replace: ""
+- step: "4.18"
+  name: counts-succeeded-pods
+  mistake: A pod that has Succeeded still counts.
+  caughtBy: has succeeded is replaced
+  file: small-controllers.ts
+  find: "status?.phase === 'Succeeded' || "
+  replace: ""
+- step: "4.18"
+  name: counts-failed-pods
+  mistake: A pod that has Failed still counts.
+  caughtBy: a pod that ends is replaced
+  file: small-controllers.ts
+  find: " || status?.phase === 'Failed'"
+  replace: ""
+- step: "4.18"
+  name: all-pods-are-ready
+  mistake: The status counts each active pod as ready.
+  caughtBy: its status counts the pods
+  file: small-controllers.ts
+  find: "own.filter(isReady).length"
+  replace: "own.length"
+- step: "4.18"
+  name: status-has-the-wanted-number
+  mistake: The status has the number of pods that the ReplicaSet wants, and not the number that it has.
+  caughtBy: fails does not stop the others
+  file: small-controllers.ts
+  prepare:
+    - find: "replicas: own.length,"
+      replace: "replicas: wanted,"
+  find: "    for (let count = own.length; count < wanted; count++) await createPod(set)"
+  replace: "    for (let count = own.length; count < wanted; count++) await createPod(set).catch(() => (count = wanted))"
+- step: "4.18"
+  name: status-at-rest
+  mistake: The status is written in every pass.
+  caughtBy: at rest, nothing is written
+  file: small-controllers.ts
+  find: "if (hasFields(set.status, status)) return"
+  replace: ""
+- step: "4.18"
+  name: changes-its-cache
+  mistake: The status is set in the cached ReplicaSet, so a write that fails is never repeated.
+  caughtBy: its status counts the pods
+  file: small-controllers.ts
+  find: "{ ...set, status }, 'status'"
+  replace: "Object.assign(set, { status }), 'status'"
+- step: "4.18"
+  name: one-label-is-enough
+  mistake: A Service selects a pod that has only one label of its selector.
+  caughtBy: all labels of its selector
+  file: small-controllers.ts
+  find: "matchesLabels(selector, pod.metadata.labels)"
+  replace: "Object.entries(selector).some(([key, value]) => pod.metadata.labels?.[key] === value)"
+- step: "4.18"
+  name: labels-must-be-equal
+  mistake: A Service does not select a pod that has more labels than its selector.
+  caughtBy: all labels of its selector
+  file: small-controllers.ts
+  find: "matchesLabels(selector, pod.metadata.labels)"
+  replace: "JSON.stringify(selector) === JSON.stringify(pod.metadata.labels)"
+- step: "4.18"
+  name: no-selector-selects-all
+  mistake: A Service without a selector gets a slice with all pods.
+  caughtBy: as long as its Service
+  file: small-controllers.ts
+  find: "if (Object.keys(selector).length === 0) return"
+  replace: ""
+- step: "4.18"
+  name: keeps-orphaned-slices
+  mistake: The slice of a deleted Service stays.
+  caughtBy: as long as its Service
+  file: small-controllers.ts
+  find: "await collect(resources.endpointSlices, slices(), resources.services, services())"
+  replace: ""
+- step: "4.18"
+  name: deletes-slice-without-uid
+  mistake: The deletion of a slice has no precondition, so it can hit a new slice with the same name.
+  caughtBy: a new slice with an old name
+  file: small-controllers.ts
+  find: "const options = { preconditions: { uid, resourceVersion } }"
+  replace: "const options = kind === resources.pods ? { preconditions: { uid, resourceVersion } } : {}"
+- step: "4.18"
+  name: evacuates-without-uid
+  mistake: The pods of a dead node are deleted by name, which can hit a new pod on another node.
+  caughtBy: has moved to another node
+  file: small-controllers.ts
+  find: "(pod) => remove(resources.pods, pod))"
+  replace: "(pod) => client.delete(resources.pods, pod.metadata))"
+- step: "4.18"
+  name: gives-up-early
+  mistake: A node counts as dead after 20 seconds.
+  caughtBy: the pods of a dead node are replaced
+  file: small-controllers.ts
+  find: "MAX_MISSES = 8"
+  replace: "MAX_MISSES = 4"
+- step: "4.18"
+  name: gives-up-late
+  mistake: A node counts as dead only after 100 seconds.
+  caughtBy: the pods of a dead node are replaced
+  file: small-controllers.ts
+  find: "MAX_MISSES = 8"
+  replace: "MAX_MISSES = 20"
+- step: "4.18"
+  name: trusts-a-future-heartbeat
+  mistake: A heartbeat with a time in the future counts as fresh, so a node whose clock is ahead never dies.
+  caughtBy: clock is ahead
+  file: small-controllers.ts
+  find: "if (misses >= MAX_MISSES)"
+  replace: "if (misses >= MAX_MISSES && !(Date.parse(renewTime ?? '') > clock.now()))"
+- step: "4.18"
+  name: no-lease-means-dead
+  mistake: A node that has no Lease yet counts as dead at once.
+  caughtBy: before its first heartbeat
+  file: small-controllers.ts
+  find: "if (misses >= MAX_MISSES)"
+  replace: "if (misses >= MAX_MISSES || !lease)"
+- step: "4.18"
+  name: first-condition-of-a-node
+  mistake: The first condition of a node is taken for the condition Ready.
+  caughtBy: the pods of a dead node are replaced
+  file: small-controllers.ts
+  find: "if (isReady(node)) {"
+  replace: "if (node.status?.conditions?.[0]?.status === 'True') {"
+- step: "4.18"
+  name: one-deletion-stops-the-others
+  mistake: A pod whose deletion is refused keeps the other pods of a deleted ReplicaSet from being deleted.
+  caughtBy: the other deletions
+  file: small-controllers.ts
+  prepare:
+    - find: "  ): Promise<void> {\n    await each(objects, async"
+      replace: "  ): Promise<void> {\n    const inTurn = async (sync: (object: Stored<object>) => Promise<void>) => {\n      for (const object of objects) await sync(object)\n    }\n    await each(objects, async"
+  find: "await each(objects, async (object) => {"
+  replace: "await inTurn(async (object) => {"
 - step: "4.1"
   name: empty-list-has-no-version
   hint: InformerStore.replace

@@ -16,6 +16,7 @@ import { runKubelet } from './df213787/other-kubelet.ts'
 import { runProxy } from './df213787/other-proxy.ts'
 
 const OWNER_IS_GONE = 'A pod or slice whose owner is gone is deleted'
+const PRECONDITION = '{ preconditions: { uid } }'
 const NO_SENSE = 'A Service or slice that makes no sense harms no other Service'
 
 describe('the released controllers', () =>
@@ -25,7 +26,9 @@ describe('the released controllers', () =>
     'a slice with an owner of another kind stays': OWNER_IS_GONE,
     'a node can die before its first heartbeat': 'A node counts as dead after 30 to 90 seconds without a heartbeat',
     'a dead node is given up only once': 'At rest, nothing is written',
-    'a new pod with an old name is not deleted': '{ preconditions: { uid } }',
+    'a new pod with an old name is not deleted': PRECONDITION,
+    'a new slice with an old name is not deleted': PRECONDITION,
+    'a pod that has moved to another node is not deleted': PRECONDITION,
     'failures in one namespace do not stop the other Services': 'A failure with one object never stops the others',
   }))
 

@@ -50,7 +50,7 @@ status:
     edits:
       - ["replicas: own.length", "replicas: wanted"]
       - ["await createPod(set)", "await createPod(set).catch(() => {})"]
-    fails: its third pod was refused
+    fails: The status of broke/web has replicas 1
   - wrong: counts pods that have failed
     edits: [["replicas: own.length", "replicas: pods().filter((pod) => controllerOf(pod)?.uid === uid && !pod.metadata.deletionTimestamp).length"]]
     fails: The status of web has replicas 3 and readyReplicas 2

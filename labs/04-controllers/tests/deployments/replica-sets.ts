@@ -1,6 +1,7 @@
 /** The rest of the cluster in the scenes. It gives each ReplicaSet its pods and its status. The pods are no objects. */
 import { objectKey, type ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 
 export interface PlayedPod {
@@ -18,7 +19,21 @@ export function imageOf({ spec }: Pick<ReplicaSet, 'spec'>): string | undefined 
   return spec?.template?.spec?.containers?.[0]?.image
 }
 
+/** `kubectl rollout restart` sets this annotation of a template. */
+export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt'
+
+/** Compares the parts of a template that the scenes change. */
+export function hasSameTemplate(one: Pick<ReplicaSet, 'spec'>, other: Pick<ReplicaSet, 'spec'>): boolean {
+  const partsOf = ({ spec }: Pick<ReplicaSet, 'spec'>) => ({
+    env: spec?.template?.spec?.containers?.[0]?.env ?? [],
+    restartedAt: spec?.template?.metadata?.annotations?.[RESTARTED_AT] ?? '',
+  })
+  return imageOf(one) === imageOf(other) && isSameJson(partsOf(one), partsOf(other))
+}
+
 export class PlayedReplicaSets {
+  /** While this is true, no ReplicaSet gets a new pod. */
+  areNewPodsRefused = false
   readonly #world: FakeCluster
   #pods: PlayedPod[] = []
   #lastNumber = 0
@@ -41,7 +56,7 @@ export class PlayedReplicaSets {
     // The oldest pods stay, and they are the first to be ready.
     const surplus = this.podsOf(setUid).slice(wanted)
     this.#pods = this.#pods.filter((pod) => !surplus.includes(pod))
-    for (let count = this.podsOf(setUid).length; count < wanted; count++) {
+    for (let count = this.podsOf(setUid).length; count < wanted && !this.areNewPodsRefused; count++) {
       const pod = { number: ++this.#lastNumber, setUid, isReady: false }
       this.#pods.push(pod)
       if (imageOf(set!)?.startsWith(BROKEN)) continue
@@ -57,7 +72,9 @@ export class PlayedReplicaSets {
     const set = this.#find(setUid)
     if (!set) return
     const pods = this.podsOf(setUid)
-    const status = { replicas: pods.length, readyReplicas: pods.filter(({ isReady }) => isReady).length }
+    const readyReplicas = pods.filter(({ isReady }) => isReady).length
+    // The API server of a cluster leaves this count out if it is 0.
+    const status = { replicas: pods.length, ...(readyReplicas > 0 && { readyReplicas }) }
     this.#world.change<ReplicaSet>(resources.replicaSets, objectKey(set), (stored) => Object.assign(stored, { status }))
   }
 

@@ -3,7 +3,7 @@ import { hasFields } from '#kit/api/has-fields.ts'
 import { controllerOf, type Deployment, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Change } from '#simulation/judge/fake-cluster.ts'
-import { imageOf } from './replica-sets.ts'
+import { hasSameTemplate, imageOf } from './replica-sets.ts'
 import type { DeploymentsWorld } from './world.ts'
 
 export type Limit = 'no gap' | 'one extra pod'
@@ -36,7 +36,12 @@ function creationProblem(world: DeploymentsWorld, deployment: Stored<Deployment>
   if (!imageOf(set) || !hasFields(set.spec?.template?.metadata?.labels, labels)) {
     return "Your new ReplicaSet lacks the labels or the spec of the Deployment's template."
   }
-  const twins = world.setsOf(deployment).filter((other) => imageOf(other) === imageOf(set))
+  const { matchLabels = {}, matchExpressions = [] } = set.spec?.selector ?? {}
+  const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0
+  if (isEmpty || !hasFields(set.spec?.template?.metadata?.labels, matchLabels)) {
+    return 'Your new ReplicaSet needs a spec.selector that matches the labels of its template. A cluster refuses it.'
+  }
+  const twins = world.setsOf(deployment).filter((other) => hasSameTemplate(other, set))
   return twins.length > 1 ? `You have created a second ReplicaSet for ${imageOf(set)}.` : undefined
 }
 

@@ -1,9 +1,10 @@
 /** The scenes of step 4.20. In all of them, every write of a ReplicaSet is checked at once: see `rules.ts`. */
 import { replicaSetFor } from '#controllers/given/small/deployment-parts.ts'
-import type { ReplicaSet } from '#kit/api/objects.ts'
+import { referenceTo } from '#controllers/given/small/object-parts.ts'
+import type { Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Scene, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
-import { BROKEN } from './replica-sets.ts'
+import { BROKEN, RESTARTED_AT } from './replica-sets.ts'
 import { type DeploymentController, DeploymentsWorld } from './world.ts'
 
 type DefineScene = ReturnType<typeof scenesIn<DeploymentsWorld>>
@@ -90,6 +91,36 @@ function replicaSetScenes(scene: DefineScene): Scene[] {
         }
       },
     }),
+    scene('a template is more than its image', SOURCE, {
+      scenario: 'A user adds an environment variable to the template, and later an annotation. The image stays.',
+      rule: 'Any change makes a new template. Its ReplicaSet gets the whole template, with its metadata.',
+      async play(world) {
+        world.limits = []
+        await world.startWithWeb()
+        world.changeTemplate('adds an environment variable to the template of web', ({ spec }) => {
+          spec!.containers[0]!.env = [{ name: 'GREETING', value: 'hello' }]
+        })
+        await world.rolledOut()
+        world.changeTemplate('adds an annotation to the template of web', ({ metadata }) => {
+          metadata!.annotations = { [RESTARTED_AT]: '2025-01-01T00:00:00Z' }
+        })
+        await world.rolledOut()
+      },
+    }),
+    scene('it never touches a pod', SOURCE, {
+      scenario: 'The ReplicaSet for web:1 owns a Pod. A user changes the image.',
+      rule: 'Only change how many pods a ReplicaSet wants. Another controller creates and deletes its pods.',
+      async play(world) {
+        world.limits = []
+        await world.startWithWeb()
+        const set = world.setsOf(world.deployment())[0]!
+        const { metadata, spec } = set.spec!.template!
+        const ownerReferences = [referenceTo(resources.replicaSets, set)]
+        world.create<Pod>(resources.pods, 'web-1', { metadata: { ...metadata, ownerReferences }, spec })
+        world.setImage('web:2')
+        await world.rolledOut()
+      },
+    }),
   ]
 }
 
@@ -148,6 +179,17 @@ function rollingScenes(scene: DefineScene): Scene[] {
 }
 
 function lastScenes(scene: DefineScene): Scene[] {
+  async function restoreFromBackup(world: DeploymentsWorld): Promise<void> {
+    world.start()
+    await world.judge.run(2_000)
+    world.lag(resources.deployments, 10_000)
+    world.addDeployment('web', 3)
+    const old = structuredClone(world.deployment())
+    old.spec!.template.spec!.containers[0]!.image = 'web:0'
+    const set = replicaSetFor(old)
+    world.create<ReplicaSet>(resources.replicaSets, set.metadata!.name!, set)
+  }
+
   return [
     scene('the status tells that an update is stuck', SOURCE, {
       scenario: 'web gets an image whose pods never become ready. Later, the user goes back to web:1, and on to web:2.',
@@ -164,6 +206,32 @@ function lastScenes(scene: DefineScene): Scene[] {
         }
         await judge.run(3_000)
         await world.expectRest(5_000)
+      },
+    }),
+    scene('the status counts the pods that exist', SOURCE, {
+      scenario: 'A user scales web from 3 to 5, but its ReplicaSet gets no new pods.',
+      rule: 'The status counts the pods that the ReplicaSets have, in status.replicas, and not those that they want.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        judge.note('from now on, no ReplicaSet gets a new pod')
+        world.replicaSets.areNewPodsRefused = true
+        world.scale(5)
+        await judge.run(10_000)
+        await world.rightStatus({ replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3 })
+      },
+    }),
+    scene('a scale-down that fails makes no room', SOURCE, {
+      scenario: 'web gets a new image. For a while, the API server refuses to change the ReplicaSet for web:1.',
+      rule: 'The ReplicaSets want at most one pod more than the Deployment, also if an old one could not be scaled down.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        const old = world.setsOf(world.deployment())[0]!.metadata.name
+        world.server.refuses = ({ verb, name }) => verb === 'update' && name === old
+        world.setImage('web:2')
+        await judge.run(10_000)
+        judge.note('the API server accepts all changes again')
+        world.server.refuses = () => false
+        await world.rolledOut('web', 120_000)
       },
     }),
     scene('a rollback while events are late', SOURCE, {
@@ -235,16 +303,23 @@ function lastScenes(scene: DefineScene): Scene[] {
         'Events of Deployments are 10 seconds late. A user restores the Deployment web from a backup, together with ' +
         'the ReplicaSet of an old template.',
       rule: 'A ReplicaSet stays while its owner exists, also if your cache does not show that owner yet.',
-      async play(world, judge) {
-        world.start()
-        await judge.run(2_000)
-        world.lag(resources.deployments, 10_000)
-        world.addDeployment('web', 3)
-        const old = structuredClone(world.deployment())
-        old.spec!.template.spec!.containers[0]!.image = 'web:0'
-        const set = replicaSetFor(old)
-        world.create<ReplicaSet>(resources.replicaSets, set.metadata!.name!, set)
+      async play(world) {
+        await restoreFromBackup(world)
         await world.rolledOut()
+      },
+    }),
+    scene('a read that fails does not mean that the Deployment is gone', SOURCE, {
+      scenario:
+        'Events of Deployments are 10 seconds late. A user restores the Deployment web and a ReplicaSet of it. ' +
+        'Meanwhile, the API server refuses to get or list Deployments.',
+      rule: 'Only NotFound says that an object is gone. After any other error, ask again later.',
+      async play(world, judge) {
+        await restoreFromBackup(world)
+        world.server.refuses = ({ verb, resource }) => resource === resources.deployments && /get|list/.test(verb)
+        await judge.run(5_000)
+        judge.note('the API server answers all requests again')
+        world.server.refuses = () => false
+        await world.rolledOut('web', 120_000)
       },
     }),
     scene('updates with crashes and a bad network', SOURCE, {

@@ -7,10 +7,11 @@ import type { Context } from '#kit/contracts/component-context.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding, type FullFinding } from '#simulation/judge/finding.ts'
 import type { Check, Judge } from '#simulation/judge/judge.ts'
-import { imageOf, PlayedReplicaSets } from './replica-sets.ts'
+import { hasSameTemplate, imageOf, PlayedReplicaSets } from './replica-sets.ts'
 import { type Limit, writeProblem } from './rules.ts'
 
 export type DeploymentController = (context: Context) => Promise<void>
+type Template = NonNullable<Deployment['spec']>['template']
 
 /** The guide gives a rollout of a few pods this time. */
 const ROLLOUT_MS = 60_000
@@ -26,10 +27,19 @@ export class DeploymentsWorld extends FakeCluster {
 
   constructor(judge: Judge, controller: DeploymentController) {
     super(judge, (context) => judge.start(controller, context))
+    const describeMoment = (finding: FullFinding) =>
+      this.describeMoment(finding, [resources.deployments, resources.replicaSets])
+    judge.describeMoment = describeMoment
+    this.onChange(resources.pods, ({ isYours }) => {
+      if (isYours) judge.report('You have written a pod. A Deployment controller only scales ReplicaSets.')
+    })
     this.onChange<ReplicaSet>(resources.replicaSets, (change) => {
       const problem = change.isYours && !this.wrong && writeProblem(this, change)
       if (!problem) return
       this.wrong = about((change.after ?? change.before)!.metadata.uid, problem)
+      // The report comes later, but shows the moment of this write.
+      const moment = describeMoment(this.wrong)
+      judge.describeMoment = () => moment
       this.server.onServed = ({ caller }) => {
         this.server.onServed = () => {}
         this.clock.setTimer(AFTERMATH_MS, () => judge.report(this.wrong!, caller))
@@ -54,10 +64,15 @@ export class DeploymentsWorld extends FakeCluster {
   }
 
   setImage(image: string): void {
-    this.judge.note(`a user sets the image of web to ${image}`)
-    this.change<Deployment>(resources.deployments, 'web', ({ spec }) => {
-      spec!.template.spec!.containers[0]!.image = image
+    this.changeTemplate(`sets the image of web to ${image}`, ({ spec }) => {
+      spec!.containers[0]!.image = image
     })
+  }
+
+  /** @param what completes "a user" */
+  changeTemplate(what: string, edit: (template: Template) => void): void {
+    this.judge.note(`a user ${what}`)
+    this.change<Deployment>(resources.deployments, 'web', ({ spec }) => edit(spec!.template))
   }
 
   scale(replicas: number): void {
@@ -104,9 +119,11 @@ export class DeploymentsWorld extends FakeCluster {
     const sets = this.setsOf(deployment)
     if (sets.length === 0) return about(missingSetId(deployment), `${name} owns no ReplicaSet, so it has no pods.`)
     const image = imageOf(deployment)
-    const current = sets.find((set) => imageOf(set) === image)
-    if (!current)
-      return about(missingSetId(deployment), `${name} wants the image ${image}, but none of its ReplicaSets has it.`)
+    const current = sets.find((set) => hasSameTemplate(set, deployment))
+    if (!current) {
+      const lacking = sets.some((set) => imageOf(set) === image) ? 'has a new template' : `wants the image ${image}`
+      return about(missingSetId(deployment), `${name} ${lacking}, but none of its ReplicaSets has it.`)
+    }
     for (const set of sets) {
       const wanted = set === current ? deployment.spec!.replicas : 0
       const aboutSet = (trouble: string) => about(set.metadata.uid, `The ReplicaSet for ${imageOf(set)} ${trouble}`)

@@ -7,6 +7,8 @@ const HEARTBEAT_MS = 10_000
 const POD_START_MS = 300
 const POD_STOP_MS = 45_000
 const READY = [{ type: 'Ready', status: 'True' }]
+/** As in a cluster, Ready is not the first condition of a node. */
+const NODE_IS_READY = [{ type: 'MemoryPressure', status: 'False' }, ...READY]
 
 export class Kubelets {
   /** While this is true, new pods get no node and no address. */
@@ -30,7 +32,7 @@ export class Kubelets {
   /** Creates a Node that is Ready. It has no Lease yet. */
   register(name: string): void {
     this.#lastSignMs.set(name, this.#world.elapsedMs)
-    this.#world.create<Node>(resources.nodes, name, { status: { conditions: READY } })
+    this.#world.create<Node>(resources.nodes, name, { spec: {}, status: { conditions: NODE_IS_READY } })
   }
 
   /** From now on, the node sends heartbeats and takes pods. Its clock is wrong by `clockErrorMs`. */
@@ -57,7 +59,9 @@ export class Kubelets {
 
   /** A kubelet that was away does this when it is back. */
   reportReady(name: string): void {
-    this.#world.change<Node>(resources.nodes, name, (node) => Object.assign(node, { status: { conditions: READY } }))
+    this.#world.change<Node>(resources.nodes, name, (node) =>
+      Object.assign(node, { status: { conditions: NODE_IS_READY } }),
+    )
   }
 
   isAlive(name: string): boolean {

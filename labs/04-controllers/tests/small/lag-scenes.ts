@@ -1,8 +1,10 @@
 /** Stage 4: what the controllers know is old. */
+import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { EXPECTATIONS, GARBAGE } from './sources.ts'
-import { type DefineScene, REACTION_MS } from './world.ts'
+import { SERVICE_LABEL } from './checks.ts'
+import { EXPECTATIONS, GARBAGE, NODES } from './sources.ts'
+import { type DefineScene, REACTION_MS, referenceTo } from './world.ts'
 
 export function lagScenes(scene: DefineScene): Scene[] {
   return [
@@ -46,22 +48,62 @@ export function lagScenes(scene: DefineScene): Scene[] {
       async play(world, judge) {
         world.addPod('web-1', 'web', world.addReplicaSet('web', 1))
         world.delete(resources.replicaSets, 'web')
-        let isReplaced = false
-        // The server asks this before it carries out a request.
-        world.server.refuses = ({ verb, resource }) => {
-          if (isReplaced || verb !== 'delete' || resource !== resources.pods) return false
-          isReplaced = true
+        const replace = () => {
           judge.note('a user replaces web-1 with a new pod that has no owner')
           world.delete(resources.pods, 'web-1', { gracePeriodSeconds: 0 })
           world.addPod('web-1')
-          return false
         }
         world.start()
-        await judge.eventually(
-          () => (isReplaced ? undefined : 'The pod web-1 has lost its owner, and stays.'),
-          REACTION_MS,
-        )
+        const stays = 'The pod web-1 has lost its owner, and stays.'
+        await world.replaceBeforeDeletion(resources.pods, replace, stays, REACTION_MS)
         await judge.run(5_000)
+      },
+    }),
+    scene('a new slice with an old name is not deleted', GARBAGE, {
+      scenario:
+        'The Service of the slice web is gone. While your request to delete the slice is on its way, a user ' +
+        'replaces it with a new slice of the same name.',
+      rule: 'Send the uid as a precondition of each deletion, whatever the kind is.',
+      async play(world, judge) {
+        const slice = { addressType: 'IPv4', endpoints: [] }
+        world.addService('web')
+        const ownerReferences = [referenceTo(world.get<Service>(resources.services, 'web')!)]
+        const metadata = { labels: { [SERVICE_LABEL]: 'web' }, ownerReferences }
+        world.create(resources.endpointSlices, 'web', { ...slice, metadata })
+        world.delete(resources.services, 'web')
+        const replace = () => {
+          judge.note('a user replaces the slice web with a new one that has no owner')
+          world.delete(resources.endpointSlices, 'web')
+          world.create(resources.endpointSlices, 'web', slice)
+        }
+        const problem = 'You have deleted the new slice web, which has no owner.'
+        judge.always(() => (world.get(resources.endpointSlices, 'web') ? undefined : problem))
+        world.start()
+        const stays = 'The slice web has lost its owner, and stays.'
+        await world.replaceBeforeDeletion(resources.endpointSlices, replace, stays, REACTION_MS)
+        await judge.run(2_000)
+      },
+    }),
+    scene('a pod that has moved to another node is not deleted', NODES, {
+      scenario:
+        'The pod web-1 is on a dead node. While your request to delete the pod is on its way, a user replaces it ' +
+        'with a new pod of the same name, which will run on another node.',
+      rule: 'Send the uid as a precondition of each deletion, also for the pods of a dead node.',
+      async play(world, judge) {
+        const set = world.addReplicaSet('web', 1)
+        world.addPod('web-1', 'web', set)
+        await judge.run(1_000)
+        world.addNode('node-2')
+        world.kubelets.kill('node-1')
+        const replace = () => {
+          judge.note('a user replaces web-1 with a new pod')
+          world.delete(resources.pods, 'web-1', { gracePeriodSeconds: 0 })
+          world.addPod('web-1', 'web', set)
+        }
+        world.start()
+        const stays = 'The pod web-1 is on the dead node-1, and is not being deleted.'
+        await world.replaceBeforeDeletion(resources.pods, replace, stays, 90_000 + REACTION_MS)
+        await judge.run(2_000)
       },
     }),
   ]

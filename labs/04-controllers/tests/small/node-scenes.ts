@@ -92,6 +92,16 @@ export function nodeScenes(scene: DefineScene): Scene[] {
         await world.rightPods()
       },
     }),
+    scene('a node whose clock is ahead can die', NODES, {
+      scenario: 'The clock of node-2 is an hour ahead. Then node-2 stops renewing its Lease.',
+      rule: 'A heartbeat is a change of spec.renewTime. A time in the future does not keep a node alive.',
+      async play(world) {
+        world.addNode('node-2', 3_600_000)
+        world.start()
+        world.kubelets.kill('node-2')
+        await world.evacuated('node-2', 90_000 + REACTION_MS)
+      },
+    }),
     scene('controllers that hear nothing do not blame the nodes', NODES, {
       scenario:
         'Your controllers cannot reach the API server for two minutes. The kubelets can, and renew their Leases.',

@@ -9,7 +9,7 @@ export function requestScenes(scene: DefineScene): Scene[] {
   return [
     scene('one ReplicaSet that fails does not stop the others', REPLICA_SET, {
       scenario: 'The API server refuses every pod in the namespace "broke", until later.',
-      rule: 'A failure with one object never stops the others. That object is tried again, after a pause.',
+      rule: 'A failure with one object never stops the others. That object is tried again, after a pause. Its status counts only pods that exist.',
       async play(world, judge) {
         world.server.refuses = (request) => createsPod(request) && request.namespace === 'broke'
         world.addReplicaSet('broke/web', 1)
@@ -17,6 +17,7 @@ export function requestScenes(scene: DefineScene): Scene[] {
         world.start()
         await world.rightPods(REACTION_MS, 'broke/web')
         await judge.run(5_000)
+        await world.rightStatus('broke/web')
         judge.note('the API server accepts the pods now')
         world.server.refuses = () => false
         await world.rightPods(60_000)
@@ -37,6 +38,26 @@ export function requestScenes(scene: DefineScene): Scene[] {
         world.server.refuses = () => false
         await world.rightPods(60_000)
         await world.rightSlices(60_000)
+      },
+    }),
+    scene('a deletion that fails does not stop the other deletions', GARBAGE, {
+      scenario: 'The owner of three pods is gone. The API server refuses to delete the pod b, until later.',
+      rule: 'A failure with one pod never stops the others. That pod is tried again.',
+      async play(world, judge) {
+        const set = world.addReplicaSet('web', 3)
+        const deleted = (names: string[]) => () => {
+          const left = world.podsOf(set).find(({ metadata }) => names.includes(metadata.name))
+          return left && `The deleted ReplicaSet still has the pod ${left.metadata.name}.`
+        }
+        for (const name of ['a', 'b', 'c']) world.addPod(name, 'web', set)
+        world.delete(resources.replicaSets, 'web')
+        world.server.refuses = ({ verb, name }) => verb === 'delete' && name === 'b'
+        await judge.run(1_000)
+        world.start()
+        await judge.eventually(deleted(['a', 'c']), REACTION_MS)
+        judge.note('the API server accepts the deletion now')
+        world.server.refuses = () => false
+        await judge.eventually(deleted(['b']), 60_000)
       },
     }),
     scene('a read that fails does not mean that the owner is gone', GARBAGE, {

@@ -28,6 +28,21 @@ export function sliceScenes(scene: DefineScene): Scene[] {
         await world.rightSlices()
       },
     }),
+    scene('a Service selects the pods with all labels of its selector', SLICES, {
+      scenario: 'A selector has two labels. One pod has only the first. The other pod has both, and a third one.',
+      rule: 'A pod needs all labels of the selector, and may have more.',
+      async play(world, judge) {
+        const selector = { app: 'web', tier: 'front' }
+        world.addService('web', { selector })
+        for (const key of ['a', 'b']) world.addPod(key)
+        world.change<Pod>(resources.pods, 'b', ({ metadata }) => {
+          metadata.labels = { ...selector, version: '2' }
+        })
+        await judge.run(1_000)
+        world.start()
+        await world.rightSlices()
+      },
+    }),
     scene('only ready pods get traffic', SLICES, {
       scenario:
         'Of three pods, one stops being ready. One is deleted, and needs 45 seconds to end. Then the first one is ' +

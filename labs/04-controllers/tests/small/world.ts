@@ -20,6 +20,14 @@ export const REACTION_MS = 30_000
 /** After this time without a heartbeat, a node must count as dead. */
 const MAX_SILENCE_MS = 90_000
 const POD_SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'http', containerPort: 8080 }] }] }
+const SHOWN_KINDS = [
+  resources.replicaSets,
+  resources.services,
+  resources.endpointSlices,
+  resources.pods,
+  resources.nodes,
+  resources.leases,
+]
 
 export class ControllersWorld extends FakeCluster {
   readonly kubelets: Kubelets
@@ -28,6 +36,7 @@ export class ControllersWorld extends FakeCluster {
 
   constructor(judge: Judge, controllers: Controllers) {
     super(judge, (context) => judge.start(controllers, context))
+    judge.describeMoment = (finding) => this.describeMoment(finding, SHOWN_KINDS)
     this.kubelets = new Kubelets(this)
     this.addNode('node-1')
     this.#checkWrites<Pod>(resources.pods, (change) => podProblem(this, change))
@@ -74,6 +83,19 @@ export class ControllersWorld extends FakeCluster {
     this.change<Service>(resources.services, key, ({ spec }) => Object.assign(spec!, changes))
   }
 
+  /** Calls `replace` just before your first deletion of this kind arrives. Waits until that has happened. */
+  async replaceBeforeDeletion(kind: Resource, replace: () => void, whyNotYet: string, withinMs: number): Promise<void> {
+    let isReplaced = false
+    // The server asks this before it carries out a request.
+    this.server.refuses = ({ verb, resource }) => {
+      if (isReplaced || verb !== 'delete' || resource !== kind) return false
+      isReplaced = true
+      replace()
+      return false
+    }
+    await this.judge.eventually(() => (isReplaced ? undefined : whyNotYet), withinMs)
+  }
+
   /** The active pods of a ReplicaSet. */
   podsOf(set: Stored<ReplicaSet>): Stored<Pod>[] {
     return this.list<Pod>(resources.pods).filter((pod) => controllerOf(pod)?.uid === set.metadata.uid && isActive(pod))
@@ -113,6 +135,6 @@ export class ControllersWorld extends FakeCluster {
   }
 }
 
-export function referenceTo({ apiVersion, kind, metadata: { name, uid } }: Stored<ReplicaSet | Node>) {
+export function referenceTo({ apiVersion, kind, metadata: { name, uid } }: Stored<ReplicaSet | Node | Service>) {
   return { apiVersion: apiVersion!, kind: kind!, name, uid, controller: true }
 }
