@@ -1795,6 +1795,76 @@
   find: "if (record !== right)"
   replace: "if (record.address !== address)"
   caughtBy: a second record with the right address
+- step: "4.19"
+  name: html-is-optional
+  mistake: The schema does not require spec.html.
+  caughtBy: defines the kind Website
+  file: operator.ts
+  find: "required: ['html'],"
+  replace: ""
+- step: "4.19"
+  name: replicas-without-default
+  mistake: The schema has no default for spec.replicas.
+  caughtBy: defines the kind Website
+  file: operator.ts
+  find: "default: 1, "
+  replace: ""
+- step: "4.19"
+  name: html-of-any-type
+  mistake: The schema accepts a number as spec.html.
+  caughtBy: defines the kind Website
+  file: operator.ts
+  find: "html: { type: 'string',"
+  replace: "html: { 'x-kubernetes-preserve-unknown-fields': true,"
+- step: "4.19"
+  name: same-labels-for-all
+  mistake: The pods of all Websites have the same labels, so each Service leads to all of them.
+  caughtBy: creates the children
+  file: operator.ts
+  find: "{ website: name }"
+  replace: "{ app: 'website' }"
+- step: "4.19"
+  name: reports-the-wanted-servers
+  mistake: The status has the number of servers that the Website wants, and not the ready ones.
+  caughtBy: reports the generation
+  file: operator.ts
+  find: "deployment.status?.readyReplicas ?? 0"
+  replace: "website.spec.replicas"
+- step: "4.19"
+  name: removes-all-finalizers
+  mistake: The finalizers of other controllers are removed, too.
+  caughtBy: leaves other finalizers alone
+  file: operator.ts
+  find: "setFinalizers(context, website, others)"
+  replace: "setFinalizers(context, website, [])"
+- step: "4.19"
+  name: deletes-children-by-name
+  mistake: When a Website is deleted, each Service with its name is deleted, also that of a user.
+  caughtBy: the Service of a user
+  file: operator.ts
+  find: "    await setAddress(context, website, undefined)"
+  replace: "    await unlessMissing(context.client.delete(resources.services, website.metadata))\n    await setAddress(context, website, undefined)"
+- step: "4.19"
+  name: ignores-a-failed-deletion
+  mistake: A record whose deletion has failed is taken for deleted.
+  caughtBy: each call of the provider
+  file: operator.ts
+  find: "await dns.delete(record.id)"
+  replace: "await dns.delete(record.id).catch(() => {})"
+- step: "4.19"
+  name: repeats-a-creation
+  mistake: A creation without an answer is repeated, although the record may exist.
+  caughtBy: each call of the provider
+  file: operator.ts
+  find: "await dns.create(hostOf(website), address)"
+  replace: "await dns.create(hostOf(website), address).catch(() => dns.create(hostOf(website), address))"
+- step: "4.19"
+  name: throws-in-a-timer
+  mistake: A Website is checked again from a timer, where nothing catches the error.
+  caughtBy: waits for a provider that is down
+  file: operator.ts
+  find: "    await setAddress(context, website, undefined)"
+  replace: "    context.clock.setTimer(100, () => context.dns.find(key))\n    await setAddress(context, website, undefined)"
 - step: "4.20"
   name: counts-pods-that-are-not-ready
   hint: stage 2

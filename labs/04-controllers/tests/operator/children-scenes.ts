@@ -145,7 +145,8 @@ export function childrenScenes(start: StartOperator): Scene[] {
     },
     {
       title: 'leaves the Deployment and the Service of a user alone',
-      scenario: 'A user has a Deployment "blog" and a Service "shop". Then Websites with these names are created.',
+      scenario:
+        'A user has a Deployment "blog" and a Service "shop". Then Websites with these names are created, and deleted.',
       rule: 'An operator changes only objects that its Website controls, whatever their kind is.',
       source: 'kubernetes sample-controller, syncHandler',
       async play(judge) {
@@ -166,6 +167,8 @@ export function childrenScenes(start: StartOperator): Scene[] {
         judge.always(staysUnchanged(world, resources.services, SHOP))
         for (const key of [BLOG, SHOP]) await world.create(key, 'open')
         await judge.run(15_000)
+        for (const key of [BLOG, SHOP]) await world.delete(key)
+        await judge.run(3_000)
       },
     },
   ]

@@ -15,7 +15,7 @@ export function definitionScenes(start: StartOperator): Scene[] {
       title: 'defines the kind Website',
       scenario: 'The operator starts in a new cluster. Then users create Websites, some of them with mistakes.',
       rule:
-        'The schema requires spec.html, and spec.replicas is at least 0, and 1 by default. The status is a ' +
+        'The schema requires the string spec.html, and spec.replicas is at least 0, and 1 by default. The status is a ' +
         'subresource, and the schema names its two fields.',
       source: DEFINITIONS,
       play: async (judge) => checkDefinition(judge, await startWorld(judge, start)),
@@ -57,7 +57,8 @@ async function checkDefinition(judge: Judge, world: OperatorWorld): Promise<void
     judge.fail(
       `The spec {"html":"open"} was stored as ${JSON.stringify(spec)}. It must keep html, and get replicas: 1.`,
     )
-  for (const wrong of [undefined, { replicas: 1 }, { html: 'open', replicas: -1 }, { html: 'open', replicas: 1.5 }]) {
+  const wrongCounts = [-1, 1.5].map((replicas) => ({ html: 'open', replicas }))
+  for (const wrong of [undefined, { replicas: 1 }, { html: 404 }, ...wrongCounts]) {
     const accepted = await create('wrong', wrong).catch(() => undefined)
     if (accepted)
       judge.fail(`The API server accepts a Website with ${wrong ? `the spec ${JSON.stringify(wrong)}` : 'no spec'}.`)

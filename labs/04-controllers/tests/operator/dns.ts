@@ -10,10 +10,13 @@ export interface DnsListener {
   /** A call of `create` or `delete`, also one that changes nothing. */
   requested(description: string): void
   changed(verb: 'creates' | 'deletes', record: DnsRecord): void
+  failed(description: string): void
 }
 
 export class SimulatedDns {
   isDown = false
+  /** Each of these faults hits the next call of its function. A call whose answer is lost has had its effect. */
+  readonly faults = new Map<keyof DnsProvider, 'is refused' | 'loses its answer'>()
   #records: DnsRecord[] = []
   #created = 0
   readonly #listener: DnsListener
@@ -36,17 +39,22 @@ export class SimulatedDns {
   /** The provider for one process of the operator. The clock is that of the process, so a crash ends its calls. */
   providerFor(clock: Clock): DnsProvider {
     const travel = () => new Promise<void>((resolve) => clock.setTimer(LATENCY_MS, resolve))
-    const call = async <T>(serve: () => T): Promise<T> => {
+    const call = async <T>(name: keyof DnsProvider, serve: () => T): Promise<T> => {
       await travel()
       if (this.isDown) throw new ConnectionError('the DNS provider does not answer')
+      const fault = this.faults.get(name)
+      this.faults.delete(name)
+      if (fault) this.#listener.failed(`the operator's call of dns.${name} ${fault}`)
+      if (fault === 'is refused') throw new Error('the DNS provider refuses the call')
       const answer = serve()
       await travel()
+      if (fault) throw new ConnectionError('the DNS provider does not answer')
       return answer
     }
     return {
-      find: (host) => call(() => this.recordsOf(host)),
-      create: (host, address) => call(() => this.#create(String(host), String(address))),
-      delete: (id) => call(() => this.#delete(id)),
+      find: (host) => call('find', () => this.recordsOf(host)),
+      create: (host, address) => call('create', () => this.#create(String(host), String(address))),
+      delete: (id) => call('delete', () => this.#delete(id)),
     }
   }
 

@@ -62,6 +62,23 @@ export function finalizerScenes(start: StartOperator): Scene[] {
       },
     },
     {
+      title: 'expects that each call of the provider can fail',
+      scenario:
+        'The provider creates the record of a Website, but its answer is lost. Later, the Website is deleted, and ' +
+        'the provider refuses the first deletion of the record.',
+      rule: 'After a call that has failed, ask the provider what exists. The call may or may not have had its effect.',
+      source: FINALIZERS,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        world.dns.faults.set('create', 'loses its answer')
+        await world.create(SHOP, 'open', 0)
+        await world.expect(isComplete, SHOP)
+        world.dns.faults.set('delete', 'is refused')
+        await world.delete(SHOP)
+        await world.expect(isGone, SHOP)
+      },
+    },
+    {
       title: 'deletes all records that are too many',
       scenario:
         'The provider has old records for the host of a new Website. Before the Website is deleted, there are such ' +

@@ -6,10 +6,14 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 
-/** The same client. It appends each request to write to `requests`, and puts refusals into the timeline. */
-export function observeClient(client: ApiClient, requests: string[], judge: Judge): ApiClient {
-  const counted = async <T>(description: string, answer: Promise<T>): Promise<T> => {
-    requests.push(description)
+/** The same client. It tells `onWrite` of each request to write, and puts refusals into the timeline. */
+export function observeClient(
+  client: ApiClient,
+  judge: Judge,
+  onWrite: (description: string, body: unknown) => void,
+): ApiClient {
+  const counted = async <T>(description: string, body: unknown, answer: Promise<T>): Promise<T> => {
+    onWrite(description, body)
     try {
       return await answer
     } catch (error) {
@@ -22,16 +26,16 @@ export function observeClient(client: ApiClient, requests: string[], judge: Judg
   return {
     ...client,
     create: (resource, object, ref) =>
-      counted(`create ${about(resource, object)}`, client.create(resource, object, ref)),
+      counted(`create ${about(resource, object)}`, object, client.create(resource, object, ref)),
     update: (resource, object, part) =>
-      counted(`update ${about(resource, object)}`, client.update(resource, object, part)),
+      counted(`update ${about(resource, object)}`, object, client.update(resource, object, part)),
     patch: (resource, ref, type, patch, options) =>
-      counted(`patch ${resource.kind} ${ref.name}`, client.patch(resource, ref, type, patch, options)),
+      counted(`patch ${resource.kind} ${ref.name}`, patch, client.patch(resource, ref, type, patch, options)),
     delete: (resource, ref, options) =>
-      counted(`delete ${resource.kind} ${ref.name}`, client.delete(resource, ref, options)),
+      counted(`delete ${resource.kind} ${ref.name}`, options, client.delete(resource, ref, options)),
     raw: (method, path, ...rest) =>
       method === 'GET'
         ? client.raw(method, path, ...rest)
-        : counted(`${method} ${path}`, client.raw(method, path, ...rest)),
+        : counted(`${method} ${path}`, rest[0], client.raw(method, path, ...rest)),
   }
 }

@@ -6,12 +6,15 @@ import { runControllers } from '#controllers/given/run-controllers.ts'
 import { type CustomResourceDefinition, splitKey } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import type { Clock } from '#kit/contracts/clock.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
+import { describeLastWrite, type SentWrite } from '#simulation/judge/describe-moment.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { Fault } from '#simulation/moves.ts'
 import type { StartComponent } from '#simulation/programs.ts'
 import { CHILDREN, find, type WebsiteCheck } from './checks.ts'
+import { describeWebsite } from './describe-website.ts'
 import { SimulatedDns } from './dns.ts'
 import { observeClient } from './observe-client.ts'
 import { createWriteRules, describeWebsiteWrite, OTHER_FINALIZER } from './write-rules.ts'
@@ -44,11 +47,13 @@ export class OperatorWorld {
   readonly #judge: Judge
   #writesBeforeAction = 0
   #lagMs = 0
+  #lastWrite: SentWrite | undefined
 
   private constructor(judge: Judge) {
     this.#judge = judge
     this.dns = new SimulatedDns({
-      requested: (description) => void this.requests.push(description),
+      requested: (description) => this.#requested(description, undefined),
+      failed: (description) => judge.note(description),
       changed: (verb, { id, host, address }) => {
         this.#wrote(`${verb} the DNS record ${host} → ${address} (${id})`)
         if (this.dns.recordsOf(host).filter((record) => record.address === address).length > 1)
@@ -75,9 +80,9 @@ export class OperatorWorld {
         operator: ({ client, clock }) =>
           world.cluster &&
           judge.start(start, {
-            client: observeClient(client, world.requests, judge),
+            client: observeClient(client, judge, (description, body) => world.#requested(description, body)),
             dns: world.dns.providerFor(clock),
-            clock,
+            clock: withWatchedTimers(clock, judge),
             log: judge.log,
           }),
       },
@@ -165,6 +170,10 @@ export class OperatorWorld {
       },
       runUntil: (isDone, ms) => this.#runUntil(isDone, ms),
     })
+    this.#judge.describeMoment = ({ message }) => [
+      ...describeWebsite(this, message),
+      ...(this.#lastWrite ? [describeLastWrite(this.#lastWrite)] : []),
+    ]
     const problemOf = createWriteRules(this.dns)
     cluster.journal.onWrite((write) => {
       const isChild = CHILDREN.some(({ plural }) => plural === write.resource)
@@ -174,6 +183,11 @@ export class OperatorWorld {
       const problem = problemOf(write)
       if (problem) this.#judge.report(problem)
     })
+  }
+
+  #requested(description: string, body: unknown): void {
+    this.requests.push(description)
+    this.#lastWrite = { request: description, body, atMs: this.#judge.nowMs }
   }
 
   #wrote(description: string): void {
@@ -192,4 +206,14 @@ export async function startWorld(judge: Judge, start: StartOperator, nodes = 0):
   const world = await OperatorWorld.create(judge, start, nodes)
   await world.start()
   return world
+}
+
+/** In a real process, an error in the callback of a timer ends the operator. */
+function withWatchedTimers(clock: Clock, judge: Judge): Clock {
+  const call = async (callback: () => unknown) => callback()
+  return {
+    ...clock,
+    setTimer: (delayMs, callback) =>
+      clock.setTimer(delayMs, () => call(callback).catch((error: unknown) => judge.reportUncaught(error))),
+  }
 }
