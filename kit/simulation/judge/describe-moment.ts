@@ -33,7 +33,7 @@ export interface SentWrite {
 const SHOWN_OBJECTS = 8
 const MAX_BODY_LENGTH = 600
 /** An update repeats these fields of the stored object, and no rule is about them. */
-const UNCHANGING = ['creationTimestamp', 'generation']
+const UNCHANGING = ['creationTimestamp', 'generation', 'managedFields']
 /** So many characters of a uid tell two objects with one name apart. */
 const UID_LENGTH = 4
 
