@@ -36,8 +36,8 @@ async function answerTo(sent: string, port?: number): Promise<string> {
     received += text
   })
   socket.write(sent, 'latin1')
-  // Half closed is not closed: only a full one can no longer be written to.
-  await once(socket, 'end')
+  // If the server has not read all that was sent, its end of the connection arrives as a reset.
+  await new Promise((resolve) => socket.once('end', resolve).once('error', resolve))
   socket.destroy()
   return received
 }
