@@ -37,10 +37,11 @@ describe('the mutants', () => {
     expect(run.results.length, run.stderr).toBe(chosen.length)
   })
 
-  it('of a whole Raft are caught by the scenario that is made for them', () => {
+  it('of a whole component are caught by the scenario that is made for them', () => {
     const elsewhere = chosen.filter(({ step, name, caughtBy }) => {
       const result = run.results.find((each) => each.step === step.id && each.name === name)
-      return step.id === '1.15' && !result?.detail.startsWith(caughtBy!)
+      const needsScenario = step.id === '1.15' || (step.whole === true && caughtBy !== undefined)
+      return needsScenario && !result?.detail.includes(caughtBy!)
     })
     expect(elsewhere.map(nameOf)).toEqual([])
   })

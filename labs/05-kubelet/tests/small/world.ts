@@ -43,6 +43,7 @@ export class KubeletWorld extends FakeCluster {
     super(judge, (context, process) =>
       judge.start(kubelet, context, { ...this.machine, runtime: this.runtime.seenBy(process) }),
     )
+    judge.describeMoment = (finding) => this.describeMoment(finding, [resources.pods, resources.nodes])
     const report = (problem: Finding | undefined) => problem && judge.report(problem)
     this.runtime = new SceneRuntime(this, {
       runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),
