@@ -1413,6 +1413,27 @@
   find: "await bind(pod, node)"
   replace: "await client.patch(resources.pods, { ...pod.metadata, subresource: 'status' }, 'application/merge-patch+json', { status: { nominatedNodeName: node } })\n    await bind(pod, node)"
 - step: "3.13"
+  name: repeats-the-reason
+  mistake: A pod that fits nowhere gets the same condition PodScheduled in each pass.
+  caughtBy: gets no Binding
+  file: small-scheduler.ts
+  find: "if (!node || assumed"
+  replace: "if (!node) await client.patch(resources.pods, { ...pod.metadata, subresource: 'status' }, 'application/merge-patch+json', { status: { conditions: [{ type: 'PodScheduled', status: 'False' }] } })\n    if (!node || assumed"
+- step: "3.13"
+  name: writes-another-condition
+  mistake: A pod that fits nowhere gets the condition Ready, which belongs to the kubelet.
+  caughtBy: gets no Binding
+  file: small-scheduler.ts
+  find: "if (!node || assumed"
+  replace: "if (!node && !pod.status?.conditions?.length) await client.patch(resources.pods, { ...pod.metadata, subresource: 'status' }, 'application/merge-patch+json', { status: { conditions: [{ type: 'Ready', status: 'False' }] } })\n    if (!node || assumed"
+- step: "3.13"
+  name: reason-for-bound-pod
+  mistake: The condition PodScheduled is written when the pod has its node already.
+  caughtBy: pods that come later
+  file: small-scheduler.ts
+  find: "await bind(pod, node)"
+  replace: "await bind(pod, node)\n    await client.patch(resources.pods, { ...pod.metadata, subresource: 'status' }, 'application/merge-patch+json', { status: { conditions: [{ type: 'PodScheduled', status: 'False' }] } })"
+- step: "3.13"
   name: writes-for-waiting-pod
   mistake: A pod that fits nowhere causes a write in each pass.
   caughtBy: gets no Binding

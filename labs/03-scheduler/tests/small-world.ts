@@ -1,5 +1,6 @@
 /** The world of the small scheduler: nodes, pods, and the rules that every binding must keep. */
 
+import { hasFields } from '#kit/api/has-fields.ts'
 import { type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -12,6 +13,9 @@ import type { Judge } from '#simulation/judge/judge.ts'
 export type Scheduler = (context: Context) => Promise<void>
 type Amounts = Readonly<Record<string, string>>
 
+const ONLY_THE_REASON =
+  'A scheduler may only write the condition PodScheduled, and only while its pod waits for a node.'
+
 export class SchedulerWorld extends FakeCluster {
   constructor(judge: Judge, scheduler: Scheduler) {
     super(judge, (context) => judge.start(scheduler, context))
@@ -22,6 +26,10 @@ export class SchedulerWorld extends FakeCluster {
         return judge.report('You have created or deleted a pod. A scheduler only binds pods.')
       }
       const node = after.spec?.nodeName
+      if (!node && !differsOnlyInPodScheduled(before, after)) {
+        const { uid, name } = after.metadata
+        return judge.report(about(uid, `You have changed the status of the pod ${name}. ${ONLY_THE_REASON}`))
+      }
       if (!node || before.spec?.nodeName) return
       if (typeof node !== 'string') {
         const advice = "A binding needs the node's name, and not the node or a promise."
@@ -32,9 +40,13 @@ export class SchedulerWorld extends FakeCluster {
       const { uid, name } = after.metadata
       judge.report(about(uid, `You have bound the pod ${name} to ${node}, but ${problem}.`))
     })
-    this.server.onServed = ({ verb, resource, subresource }) => {
+    this.server.onServed = ({ verb, resource, subresource, namespace, name }) => {
       if (verb !== 'update' || resource !== resources.pods) return
-      if (subresource) judge.report(`You have changed the ${subresource} of a pod. A scheduler only binds pods.`)
+      const spec = this.get<Pod>(resources.pods, `${namespace}/${name}`)?.spec
+      const isWaiting = spec?.schedulerName === 'default-scheduler' && !spec.nodeName
+      // The listener above checks what this write has changed.
+      if (subresource === 'status' && isWaiting) return
+      if (subresource) judge.report(`You have changed the ${subresource} of the pod ${name}. ${ONLY_THE_REASON}`)
       else judge.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
     }
   }
@@ -116,6 +128,15 @@ export class SchedulerWorld extends FakeCluster {
     }
     return undefined
   }
+}
+
+/** Compares the statuses of two versions of a pod. */
+function differsOnlyInPodScheduled(before: Pod, after: Pod): boolean {
+  const restOf = ({ status }: Pod) => ({
+    ...status,
+    conditions: status?.conditions?.filter(({ type }) => type !== 'PodScheduled') ?? [],
+  })
+  return hasFields(restOf(before), restOf(after)) && hasFields(restOf(after), restOf(before))
 }
 
 const MEASURES = [
