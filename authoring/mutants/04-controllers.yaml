@@ -2418,6 +2418,23 @@
       replace: "  ): Promise<void> {\n    const inTurn = async (sync: (object: Stored<object>) => Promise<void>) => {\n      for (const object of objects) await sync(object)\n    }\n    await each(objects, async"
   find: "await each(objects, async (object) => {"
   replace: "await inTurn(async (object) => {"
+- step: "4.18"
+  name: ports-of-first-container
+  mistake: A named port is looked up only in the first container of a pod.
+  caughtBy: in any container
+  file: small-controllers.ts
+  find: "portsOf(service, pods)"
+  replace: "portsOf(service, pods.map(({ spec }) => ({ spec: { containers: spec!.containers.slice(0, 1) } })))"
+- step: "4.18"
+  name: one-node-stops-the-others
+  mistake: An error with one dead node ends the check, so the dead nodes after it keep their pods.
+  caughtBy: one node that fails
+  file: small-controllers.ts
+  prepare:
+    - find: "    const before = heartbeats"
+      replace: "    const dead: Stored<Node>[] = []\n    const before = heartbeats"
+  find: "await giveUp(node)\n    })"
+  replace: "dead.push(node)\n    })\n    for (const node of dead) await giveUp(node)"
 - step: "4.1"
   name: empty-list-has-no-version
   hint: InformerStore.replace

@@ -52,7 +52,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
         ({ metadata }) => metadata.namespace === namespace && matchesLabels(service.spec!.selector!, metadata.labels),
       )
       const named = (target: unknown) =>
-        pods[0]?.spec?.containers[0]?.ports?.find(({ name }) => name === target)?.containerPort
+        pods[0]?.spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === target)?.containerPort
       const ports = service.spec!.ports!.map(({ name, protocol, targetPort }) => ({
         name,
         protocol,
@@ -78,7 +78,8 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       if (!firstSeenMs.has(heartbeat)) firstSeenMs.set(heartbeat, clock.now())
       if (clock.now() - firstSeenMs.get(heartbeat)! < 60_000) continue
       const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] }
-      if (isReady(node)) await client.patch(resources.nodes, { name, subresource: 'status' }, MERGE, { status })
+      if (isReady(node))
+        await client.patch(resources.nodes, { name, subresource: 'status' }, MERGE, { status }).catch(report)
       for (const pod of await activePods()) if (pod.spec?.nodeName === name) await remove(resources.pods, pod)
     }
   }

@@ -24,6 +24,8 @@ describe('the released controllers', () =>
     'a pod that has ended goes with its ReplicaSet, too': OWNER_IS_GONE,
     'a pod with an owner of another kind stays': OWNER_IS_GONE,
     'a slice with an owner of another kind stays': OWNER_IS_GONE,
+    'a named port can be in any container': "the `name` of one of the pod's `spec.containers[].ports`",
+    'one node that fails does not stop the others': 'A failure with one object never stops the others',
     'a node can die before its first heartbeat': 'A node counts as dead after 30 to 90 seconds without a heartbeat',
     'a dead node is given up only once': 'At rest, nothing is written',
     'a new pod with an old name is not deleted': PRECONDITION,

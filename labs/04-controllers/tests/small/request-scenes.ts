@@ -2,7 +2,7 @@
 import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { EXPECTATIONS, GARBAGE, REPLICA_SET, SLICES } from './sources.ts'
+import { EXPECTATIONS, GARBAGE, NODES, REPLICA_SET, SLICES } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
 
 export function requestScenes(scene: DefineScene): Scene[] {
@@ -38,6 +38,24 @@ export function requestScenes(scene: DefineScene): Scene[] {
         world.server.refuses = () => false
         await world.rightPods(60_000)
         await world.rightSlices(60_000)
+      },
+    }),
+    scene('one node that fails does not stop the others', NODES, {
+      scenario: 'node-2, node-3 and node-4 die, each with a pod. The API server refuses to change node-3, until later.',
+      rule: 'A failure with one node never stops the others. That node is tried again.',
+      async play(world, judge) {
+        const dying = ['node-2', 'node-3', 'node-4']
+        for (const name of dying) world.addNode(name)
+        for (const name of ['a', 'b', 'c', 'd']) world.addPod(name)
+        world.server.refuses = ({ verb, resource, name }) =>
+          verb === 'update' && resource === resources.nodes && name === 'node-3'
+        world.start()
+        await judge.run(1_000)
+        for (const name of dying) world.kubelets.kill(name)
+        for (const name of ['node-2', 'node-4']) await world.evacuated(name, 90_000 + REACTION_MS)
+        judge.note('the API server accepts changes of node-3 now')
+        world.server.refuses = () => false
+        await world.evacuated('node-3', 90_000 + REACTION_MS)
       },
     }),
     scene('a deletion that fails does not stop the other deletions', GARBAGE, {

@@ -28,6 +28,21 @@ export function sliceScenes(scene: DefineScene): Scene[] {
         await world.rightSlices()
       },
     }),
+    scene('a named port can be in any container', SLICES, {
+      scenario: 'The targetPort of a Service is a name. Its pod has two containers, and the second one has that port.',
+      rule: 'A named targetPort is one of the pod’s spec.containers[].ports. Look for it in all containers.',
+      async play(world, judge) {
+        const containers = [
+          { name: 'sidecar', image: 'demo', ports: [{ name: 'metrics', containerPort: 9090 }] },
+          { name: 'web', image: 'demo', ports: [{ name: 'http', containerPort: 8080 }] },
+        ]
+        world.addService('web', { ports: [{ protocol: 'TCP', port: 80, targetPort: 'http' }] })
+        world.create<Pod>(resources.pods, 'a', { metadata: { labels: { app: 'web' } }, spec: { containers } })
+        await judge.run(1_000)
+        world.start()
+        await world.rightSlices()
+      },
+    }),
     scene('a Service selects the pods with all labels of its selector', SLICES, {
       scenario: 'A selector has two labels. One pod has only the first. The other pod has both, and a third one.',
       rule: 'A pod needs all labels of the selector, and may have more.',
