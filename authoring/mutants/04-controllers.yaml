@@ -1865,6 +1865,23 @@
   file: operator.ts
   find: "    await setAddress(context, website, undefined)"
   replace: "    context.clock.setTimer(100, () => context.dns.find(key))\n    await setAddress(context, website, undefined)"
+- step: "4.19"
+  name: unlimited-retry-delay
+  mistake: The delay doubles after each failure, so the operator waits for minutes after a long outage.
+  caughtBy: after a long outage
+  file: operator.ts
+  find: "loop.enqueueAfter(key, MAX_RETRY_MS)"
+  replace: ""
+- step: "4.19"
+  name: finalizer-after-children
+  mistake: The finalizer is added after the children, so a Website that cannot be built leaves a record behind.
+  caughtBy: the record of a Website that cannot be built
+  file: operator.ts
+  prepare:
+    - find: "  if (!finalizers.includes(FINALIZER)) website = await setFinalizers(context, website, [...others, FINALIZER])\n"
+      replace: ""
+  find: "  await setAddress(context, website, service.spec?.clusterIP)"
+  replace: "  if (!finalizers.includes(FINALIZER)) website = await setFinalizers(context, website, [...others, FINALIZER])\n  await setAddress(context, website, service.spec?.clusterIP)"
 - step: "4.20"
   name: counts-pods-that-are-not-ready
   hint: stage 2

@@ -806,12 +806,16 @@ steps:
   - id: "4.19"
     title: An operator of your own
     points: 40
-    hours: 5
+    hours: 5.5
     star: true
     whole: true
     files: [operator.ts]
-    size: { functions: 1, lines: 117 }
+    size: { functions: 1, lines: 126 }
     tests: [tests/step-19-operator.test.ts]
+    changed:
+      2.1.0: >-
+        The tests now check the limit of 60 seconds after a long outage, too. The given reconcile loop waits longer by
+        then, so call `loop.enqueueAfter(key, 30_000)` when a reconcile fails.
     hints:
       stage 1:
         question: >-

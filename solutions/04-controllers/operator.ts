@@ -25,6 +25,8 @@ import { unlessMissing } from '#kit/api/status-error.ts'
 
 const FINALIZER = 'example.com/dns-record'
 const MERGE = 'application/merge-patch+json'
+/** The loop doubles its delay after each failure, up to 1,000 seconds. That is too long after an outage. */
+const MAX_RETRY_MS = 30_000
 
 type Labels = Record<string, string>
 type Context = OperatorContext & { readonly informers: Informers }
@@ -40,7 +42,17 @@ export async function startOperator({ client, dns, clock, log }: OperatorContext
   const context = { client, dns, clock, log, informers }
   await defineWebsites(context)
 
-  const loop = createReconcileLoop({ name: 'website', clock, log, reconcile: (key) => reconcile(context, key) })
+  const loop = createReconcileLoop({ name: 'website', clock, log, reconcile: reconcileOrRetry })
+  async function reconcileOrRetry(key: string): Promise<void> {
+    try {
+      await reconcile(context, key)
+    } catch (error) {
+      // Of this delay and the loop's own, the shorter one counts.
+      loop.enqueueAfter(key, MAX_RETRY_MS)
+      throw error
+    }
+  }
+
   const kinds = [WEBSITES, resources.configMaps, resources.deployments, resources.services]
   const watched = kinds.map((resource) => informers.of(resource))
   // A child has the name of its Website, and so the same key.

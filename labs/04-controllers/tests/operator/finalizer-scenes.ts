@@ -4,7 +4,7 @@ import { splitKey } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { hasNoRecord, hasRecord, isComplete, isGone } from './checks.ts'
-import { type StartOperator, startWorld } from './world.ts'
+import { type StartOperator, startWorld, TIMEOUT_MS } from './world.ts'
 
 const SHOP = 'default/shop'
 const BLOG = 'default/blog'
@@ -62,6 +62,28 @@ export function finalizerScenes(start: StartOperator): Scene[] {
       },
     },
     {
+      title: 'recovers within a minute after a long outage of the provider',
+      scenario:
+        'The DNS provider is down for 200 seconds. At the start of that time, one Website is deleted and one is created.',
+      rule:
+        'Everything is right within 60 seconds after the end of a fault. A delay that doubles after each failure needs ' +
+        'a limit. The given reconcile loop waits for up to 1,000 seconds, unless you call enqueueAfter.',
+      source: FINALIZERS,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        await world.create(SHOP, 'open', 0)
+        await world.expect(isComplete, SHOP)
+        world.dns.isDown = true
+        judge.note('the DNS provider is down')
+        await world.delete(SHOP)
+        await world.create(BLOG, 'open', 0)
+        await judge.run(200_000)
+        world.dns.isDown = false
+        judge.note('the DNS provider is back')
+        await world.expect((observed, key) => (key === SHOP ? isGone : isComplete)(observed, key), SHOP, BLOG)
+      },
+    },
+    {
       title: 'expects that each call of the provider can fail',
       scenario:
         'The provider creates the record of a Website, but its answer is lost. Later, the Website is deleted, and ' +
@@ -102,6 +124,27 @@ export function finalizerScenes(start: StartOperator): Scene[] {
         await world.delete(SHOP)
         await world.fault('the operator starts again', { type: 'start', component: 'operator' })
         await world.expect(isGone, SHOP)
+      },
+    },
+    {
+      title: 'deletes the record of a Website that cannot be built',
+      scenario:
+        'The Website "1st" has a name that no Service may have, so it gets no record from the operator. Somebody else ' +
+        'has created one for its host. Then the Website is deleted.',
+      rule:
+        'No record outlives its Website, whoever has created the record. So a Website needs the finalizer even if ' +
+        'its children cannot be created.',
+      source: FINALIZERS,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        const key = 'default/1st'
+        const host = hostOf({ metadata: splitKey(key) })
+        judge.note(`somebody adds a DNS record for ${host}`)
+        world.dns.add(host, '192.0.2.1')
+        await world.create(key, 'open', 0)
+        await judge.run(TIMEOUT_MS)
+        await world.delete(key)
+        await world.expect(isGone, key)
       },
     },
     {
