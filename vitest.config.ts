@@ -13,10 +13,11 @@
 import { relative } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { readCatalog } from '#course/catalog.ts'
-import { labProjects, NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
+import { labProjects } from '#course/runner/testing/lab-projects.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import { withKitTests } from '#testing/kit-projects.ts'
+import { NO_MODULE_CACHE } from '#testing/no-module-cache.ts'
 
 const isNpmTest = process.env.TEST_SOLUTIONS === '1'
 const mine = parseMine(process.env.LAB_MINE || (isNpmTest ? '' : 'all'))

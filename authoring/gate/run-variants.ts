@@ -15,10 +15,10 @@ import { dirname, join, relative } from 'node:path'
 import { type Plugin, type Rollup, transformWithOxc } from 'vite'
 import { createVitest, type TestModule } from 'vitest/node'
 import { createImportGraph } from '#cli/edition/import-graph.ts'
-import { NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
 import { listenForSigns, SignsOfLife, WorkClock } from '#course/runner/testing/signs-of-life.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
+import { NO_MODULE_CACHE } from '#testing/no-module-cache.ts'
 
 /** One test file on a changed source. */
 export interface VariantTest {

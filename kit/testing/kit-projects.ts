@@ -14,11 +14,11 @@ import {
   type ViteUserConfig,
 } from 'vitest/config'
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node'
-import { NO_MODULE_CACHE } from '#course/runner/testing/lab-projects.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { JUNK_FILES } from '#kit/system/junk-files.ts'
 import { learnersFiles, withSlashes } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
+import { NO_MODULE_CACHE } from './no-module-cache.ts'
 import { type ProjectName, readTestFiles, TAGS, type TestFile } from './test-tags.ts'
 import { LONGEST_WAIT_MS } from './timeout-factor.ts'
 

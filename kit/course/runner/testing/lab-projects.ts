@@ -5,11 +5,13 @@
  * Each lab is a project of its own, in which that lab is the learner's and all others are solutions. So is each whole
  * component, in which only its own file is the learner's.
  */
+
 import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
 import type { PoolRunnerInitializer } from 'vitest/node'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { withWatchedLoops } from '#loading/watch-loops.ts'
+import { NO_MODULE_CACHE } from '#testing/no-module-cache.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { IS_DEBUGGED } from './signs-of-life.ts'
@@ -46,12 +48,6 @@ export interface ProjectOptions {
 const TEST_TIMEOUT_MS = 10_000
 /** Every limit becomes days, so that nothing times out at a breakpoint. A timer of Node can wait for 24 days. */
 const DEBUGGER_FACTOR = 20_000
-
-/**
- * Vitest would keep compiled modules on the disk, and find them again by the text of their files. But our plugins give
- * the same file other texts and other imports, depending on whose code is judged.
- */
-export const NO_MODULE_CACHE = { fsModuleCache: false } as const
 
 export function labProjects(selection: readonly LabSteps[], options: ProjectOptions): TestProjectInlineConfiguration[] {
   const { root, plugins = [], replaced, cleanUp, isPlainVitest } = options

@@ -12,11 +12,12 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { isScreen } from '#kit/system/screen.mjs'
 import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
+import { NO_MODULE_CACHE } from '#testing/no-module-cache.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { loopFailure, type StepRun, stuckMessage } from '../outcomes/outcome.ts'
 import type { Trial } from '../parts/trials.ts'
 import { type Collector, createCollector } from './collect-outcomes.ts'
-import { type LabSteps, labProjects, NO_MODULE_CACHE, type ProjectOptions } from './lab-projects.ts'
+import { type LabSteps, labProjects, type ProjectOptions } from './lab-projects.ts'
 import {
   DEAF_AFTER_MS,
   IS_DEBUGGED,
