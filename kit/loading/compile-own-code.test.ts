@@ -80,3 +80,9 @@ it('names the file and the line of a syntax error', () => {
   const expected = { name: 'SyntaxError', message: `${PATH}: Expression expected. (2:11)`, loc: { line: 2 } }
   expect(() => compileOwnCode('const a = 1\nconst b = = 2', PATH)).toThrow(expect.objectContaining(expected))
 })
+
+it('refuses a zero-width space in code, as JavaScript does, but not in a string', () => {
+  const expected = { name: 'SyntaxError', loc: expect.objectContaining({ line: 2 }) }
+  expect(() => compileOwnCode('const a = 1\nconst\u200b b = 2', PATH)).toThrow(expect.objectContaining(expected))
+  expect(compileOwnCode("const a = '\u200b'", PATH)).toContain('\u200b')
+})

@@ -9,6 +9,9 @@ import { ts } from '@ts-morph/common'
 import { AWAITS_AT_TOP } from './compiled-text.ts'
 import { onSourceLines } from './source-lines.ts'
 
+/** TypeScript takes these characters for spaces. JavaScript does not, and neither does `npm run lab`. */
+const NO_SPACES = /[\u0085\u200b]/g
+
 /**
  * The body of a function, for the linker. Throws a SyntaxError that has the line in `loc`.
  *
@@ -24,7 +27,10 @@ export function compileOwnModule(source: string, path: string): string {
   return transpile(source, path, ts.ModuleKind.ESNext).code
 }
 
-function transpile(source: string, path: string, module: ts.ModuleKind) {
+function transpile(source: string, path: string, module: ts.ModuleKind): { code: string; awaitsAtTop: boolean } {
+  // With this sign in their place, TypeScript refuses them, too, unless they are in a string or a comment.
+  const withSigns = source.replace(NO_SPACES, '¿')
+  if (withSigns !== source) transpile(withSigns, path, module)
   let awaitsAtTop = false
   const noteAwait = (file: ts.SourceFile) => {
     awaitsAtTop = awaits(file)

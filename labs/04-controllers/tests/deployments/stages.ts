@@ -208,7 +208,7 @@ function lastScenes(scene: DefineScene): Scene[] {
         await world.expectRest(5_000)
       },
     }),
-    scene('the status counts the pods that exist', SOURCE, {
+    scene('the status leaves out pods that are only wanted', SOURCE, {
       scenario: 'A user scales web from 3 to 5, but its ReplicaSet gets no new pods.',
       rule: 'The status counts the pods that the ReplicaSets have, in status.replicas, and not those that they want.',
       async play(world, judge) {
