@@ -93,9 +93,9 @@ describeWith(['chromium'], 'the book', () => {
   it("has each lab's experiment once, at the end of the lab on the main path", () => {
     const hasExperiment = (name: string) => String(files.get(name)).includes('id="experiment-')
     const lastOfLabs = PATH.filter((_, at) => /^read-([2-6]|running)\.html$/.test(PATH[at + 1] ?? ''))
-    // Step 4.9 is an extension, and has an experiment of its own.
+    // These steps are extensions, and have experiments of their own.
     const pages = [...files.keys()].filter((name) => /^read-\d/.test(name) && hasExperiment(name))
-    expect(pages).toEqual([...lastOfLabs, 'read-4.9.html'])
+    expect(pages).toEqual([...lastOfLabs, 'read-1.5.html', 'read-1.13.html', 'read-4.9.html'])
     expect(files.get('lab-5-end.html')).toMatch(/href="lab-5\.5\.html#see-it".*href="read-5-experiment\.html"/)
   })
 

@@ -340,7 +340,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     expect(await editor.run()).toMatch(/^Step 2.19: \d of \d\d tests pass\..* Stage \d+ of \d+, .+, fails\.$/)
     expect(await editor.text('.test-list .suite')).toMatch(/^Stage 1 of/)
     expect(await editor.text('.report')).toMatch(/Stage\s*\d+ of \d+, /)
-    expect(await editor.text('.report pre')).toMatch(/^Timeline.*\n +\d\.\d+ s /)
+    expect(await editor.texts('.report pre')).toContainEqual(expect.stringMatching(/^Timeline.*\n +\d\.\d+ s /))
     await editor.waitForText('#type-errors', 'Type error')
     await page.click('#read-test')
     await editor.waitForText('.cm-activeLine', await editor.text('.report h3'))

@@ -510,7 +510,7 @@ describeWith(['chromium'], 'work in a page', () => {
 
   it('calls a syntax error in the cluster a syntax error, however long the page stays open', async () => {
     await startClusterWithFakeTime('export function (')
-    const problem = await editor.waitForText('#problem', /node-selector\.ts.*Unexpected token/)
+    const problem = await editor.waitForText('#problem', /node-selector\.ts: Identifier expected/)
     await passSeconds(60)
     expect(await editor.text('#problem')).toBe(problem)
   })

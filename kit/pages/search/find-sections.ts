@@ -12,7 +12,7 @@
  */
 import MiniSearch from 'minisearch'
 import { isFiller, MAX_QUERY_LENGTH, withPartsOfNames, wordsOf } from '../words.ts'
-import { entriesFor, quotedPartOf, tellingWordsOf } from './messages.ts'
+import { entriesFor, quotedPartOf } from './messages.ts'
 import type { Section } from './sections.ts'
 import { suggestSpelling } from './spelling.ts'
 
@@ -80,7 +80,8 @@ export function createSearch(sections: readonly Section[]): Search {
   function findWords(query: string, suggestion = ''): Ranked[] {
     const words = wordsOf(query)
     const wanted = words.every(isFiller) ? words : words.filter((word) => !isFiller(word))
-    const found = index.search([...new Set([...wanted, ...tellingWordsOf(suggestion)])].join(' '), {
+    const suggested = wordsOf(suggestion).filter((word) => !isFiller(word))
+    const found = index.search([...new Set([...wanted, ...suggested])].join(' '), {
       boost: { page: 2, heading: 4 },
       boostDocument: (id: number) => sections[id]!.weight ?? 1,
       // The last word may not be finished.

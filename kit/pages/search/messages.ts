@@ -36,7 +36,7 @@ const ANY_TEXT = '.{0,200}?'
 const PIECES_OF_PHRASE = /["“]…["”]|…|\d\/\d|[a-z0-9]+/gi
 
 /** The message without its names, and without the words that all messages have. */
-export function tellingWordsOf(message: string): string[] {
+function tellingWordsOf(message: string): string[] {
   return wordsOf(message.replace(NAME, ' ')).filter(isTelling)
 }
 
