@@ -235,6 +235,19 @@ function runTrial({ lab, step, files }: StepToRun, tests: readonly string[], { t
   return runTests(lab, { ...step, tests }, { isChosen: (title) => titles?.includes(title) ?? true }, host)
 }
 
+/** A browser compiles each function of TypeScript's compiler at its first call. This makes most of those calls early. */
+export function warmUp(): void {
+  const sample = `
+    import { type Log, warn } from './log.ts'
+    export function count(items: readonly string[], log?: Log): Map<string, number> {
+      const counts = new Map<string, number>()
+      for (const item of items.filter((each) => each !== '')) counts.set(item, (counts.get(item) ?? 0) + 1)
+      if (counts.size === 0) warn({ log, text: 'none' } as const)
+      return counts
+    }`
+  compileFile('sample.ts', withWatchedLoops('sample.ts', sample))
+}
+
 /** A step imports few of the lab's files, so each is compiled only when it is needed. */
 function defineFiles(files: OwnFiles, replaced: Trial['texts'], host: Host): void {
   for (const [path, text] of Object.entries(files)) {

@@ -4,7 +4,7 @@ export interface ProgramToLoad {
   readonly chunks: readonly string[]
   /** Folders that stand in the place of others. Those of the first message count. */
   readonly moved: Readonly<Record<string, string>>
-  /** A module that exports `run`, a `Program`. */
+  /** The path of a `ProgramModule`. */
   readonly program: string
 }
 
@@ -43,3 +43,9 @@ export interface Host {
 }
 
 export type Program<Input, Result> = (input: Input, host: Host) => Promise<Result>
+
+export interface ProgramModule {
+  readonly run: Program<unknown, unknown>
+  /** A Worker that has loaded the program ahead of time calls this while it waits. */
+  readonly warmUp?: () => void
+}

@@ -4,7 +4,7 @@ import { readableStack } from '#pages/linker/evaluate.ts'
 import { createLinker } from '#pages/linker/linker.ts'
 import type {
   Host,
-  Program,
+  ProgramModule,
   ProgramToLoad,
   WorkerAnswer,
   WorkerQuestion,
@@ -22,20 +22,25 @@ addEventListener('message', ({ data }: MessageEvent<ProgramToLoad | WorkerReques
   if ('question' in data) void answerQuestion(data)
   else if ('input' in data) void runProgram(data)
   // If this fails, the run will fail, too, and tell the page.
-  else loadProgram(data).catch(() => {})
+  else prepareProgram(data).catch(() => {})
 })
 
-async function loadProgram({ chunks, moved, program }: ProgramToLoad): Promise<Program<unknown, unknown>> {
+async function loadProgram({ chunks, moved, program }: ProgramToLoad): Promise<ProgramModule> {
   const modules = new Map(chunks.flatMap((chunk) => [...parseChunk(chunk)]))
   linker ??= createLinker(modules, moved)
   for (const [path, text] of modules) if (linker.read(path) === undefined) linker.define(path, text)
   await linker.load('kit/pages/linker/node/globals.ts')
-  return ((await linker.load(program)) as { run: Program<unknown, unknown> }).run
+  return (await linker.load(program)) as ProgramModule
+}
+
+async function prepareProgram(request: ProgramToLoad): Promise<void> {
+  const { warmUp } = await loadProgram(request)
+  warmUp?.()
 }
 
 async function runProgram(request: WorkerRequest): Promise<void> {
   try {
-    const run = await loadProgram(request)
+    const { run } = await loadProgram(request)
     const host: Host = {
       ...linker,
       say: (sign) => tell({ sign }),
