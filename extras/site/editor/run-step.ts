@@ -29,7 +29,9 @@ import { summary } from '#course/runner/reports/lab-report.ts'
 import { type RunTests, reachVerdicts } from '#course/runner/verdict/verdict.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { withCallRecords } from '#loading/call-records.ts'
+import { compileModule } from '#loading/compile-module.ts'
 import { withWatchedLoops } from '#loading/watch-loops.ts'
+import { completedFile } from '#loading/whose-file.ts'
 import type { Host } from '#pages/linker/program.ts'
 import { createPaint } from '#terminal/paint.ts'
 import type { Texts } from '../course-data/lab-data.ts'
@@ -102,7 +104,7 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const parts = partsOfStep(labParts, lab, step)
   const describe = (outcome: StepOutcome) => describeStep({ ...outcome, parts })
   if (only !== undefined) {
-    defineFiles(files, new Map(), host)
+    defineFiles(toRun, new Map(), host)
     const results = await runTests(lab, step, { isChosen: (_, index) => index === only }, host)
     const problem = results.problem && explainSyntax(results.problem, (file) => files[file])
     return describe(withSyntaxError(judgeStep({ lab, step, tests: results.tests, problem }, () => parts)))
@@ -229,9 +231,10 @@ function reportOf(outcome: StepOutcome): Block[] {
   return isFirstTaskDone(outcome) ? milestoneBlocks(outcome, paint, WIDTH, []) : failureBlocks(outcome, paint, WIDTH)
 }
 
-function runTrial({ lab, step, files }: StepToRun, tests: readonly string[], { texts, titles }: Trial, host: Host) {
+function runTrial(toRun: StepToRun, tests: readonly string[], { texts, titles }: Trial, host: Host) {
+  const { lab, step } = toRun
   host.unload((path) => DEPENDS_ON_LEARNER.test(path))
-  defineFiles(files, texts, host)
+  defineFiles(toRun, texts, host)
   return runTests(lab, { ...step, tests }, { isChosen: (title) => titles?.includes(title) ?? true }, host)
 }
 
@@ -249,10 +252,16 @@ export function warmUp(): void {
 }
 
 /** A step imports few of the lab's files, so each is compiled only when it is needed. */
-function defineFiles(files: OwnFiles, replaced: Trial['texts'], host: Host): void {
+function defineFiles({ files, stubs }: StepToRun, replaced: Trial['texts'], host: Host): void {
   for (const [path, text] of Object.entries(files)) {
-    host.define(path, () => compileFile(path, replaced.get(path) ?? withWatchedLoops(path, text)))
+    const compile = text === stubs[path] && !replaced.has(path) ? compileStub : compileFile
+    host.define(path, () => compile(path, replaced.get(path) ?? withWatchedLoops(path, text)))
   }
+}
+
+/** An unchanged stub is our own code, so the quicker compiler will do. */
+function compileStub(path: string, text: string): string {
+  return compileModule(completedFile(path, withCallRecords(text)), path)
 }
 
 /** A file that is no TypeScript throws in the line of its error. As in the terminal, only steps that import it fail. */
