@@ -2264,7 +2264,7 @@
 - step: "4.20"
   name: status-has-the-wanted-pods
   mistake: The status counts the pods that the ReplicaSets want, and not those that they have.
-  caughtBy: that exist
+  caughtBy: the status leaves out pods that are only wanted
   file: small-deployments.ts
   find: "updatedReplicas: current.status?.replicas ?? 0"
   replace: "updatedReplicas: current.spec?.replicas ?? 0"
