@@ -14,16 +14,19 @@ import { refuseBindingOfGated } from '../kinds/pod.ts'
 import { NODES, storageKey } from '../storage/keys.ts'
 import { notSupported } from '../validation/field-errors.ts'
 import { validateAnnotationChanges } from '../validation/pod-annotations.ts'
-import { type Call, keyOf, success } from '../verbs/context.ts'
+import { answer, type Call, keyOf, success, writtenAnswer } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
+import { patchObject } from '../verbs/patch.ts'
+import { getObject } from '../verbs/read.ts'
+import type { UpdateStrategy } from '../verbs/strategy.ts'
 import { matchNamespace } from '../verbs/target.ts'
-import { type NewObject, type UpdateStrategy, updateObject } from '../verbs/update.ts'
+import { type NewObject, putObject, updateObject } from '../verbs/update.ts'
 import { handleEviction } from './eviction.ts'
 import { handleScale } from './handle-scale.ts'
 import { kubeletStream } from './kubelet-stream.ts'
 import { ephemeralContainersStrategy, resizeStrategy } from './pod-strategies.ts'
 import { handleProxy } from './proxy-destination.ts'
-import { approvalStrategy, finalizeStrategy, handleWithStrategy, statusStrategy } from './strategies.ts'
+import { approvalStrategy, finalizeStrategy, statusStrategy } from './strategies.ts'
 import { admitConnection, type SubresourceCall } from './subresource-call.ts'
 import { handleTokenRequest } from './token-request.ts'
 
@@ -114,4 +117,15 @@ async function handleStream(
   const node = (await context.objects.get(storageKey(NODES, undefined, nodeName))) as Stored<Node> | undefined
   if (!node) throw notFound(resources.nodes, nodeName)
   return { kind: 'stream', ...kubeletStream(operation, pod, node, request.query) }
+}
+
+/** Handles get, update and patch of a subresource that shows the whole object. */
+async function handleWithStrategy(call: Call, strategy: UpdateStrategy): Promise<ApiResponse> {
+  const { context, request, info, target, options } = call
+  if (info.verb === 'get') return answer(target, await getObject(context, target, request.query))
+  const written =
+    info.verb === 'update'
+      ? await putObject(context, target, request.body, options, strategy)
+      : await patchObject(context, target, request.contentType, request.body, options, strategy)
+  return writtenAnswer(target, written)
 }

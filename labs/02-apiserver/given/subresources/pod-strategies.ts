@@ -19,7 +19,7 @@ import { withFieldChecks } from '../validation/field-checks.ts'
 import { forbiddenField, invalidValue } from '../validation/field-errors.ts'
 import { isMirrorPod } from '../validation/pod-annotations.ts'
 import { validateEphemeralContainers, validateEphemeralContainersUpdate } from '../validation/pod-update.ts'
-import type { UpdateStrategy } from '../verbs/update.ts'
+import type { UpdateStrategy } from '../verbs/strategy.ts'
 
 export const ephemeralContainersStrategy: UpdateStrategy = {
   subresource: 'ephemeralcontainers',

@@ -6,17 +6,14 @@
 
 import { onlyConditions, onlyFinalizers, onlyStatus } from '#apiserver/subresources/status.ts'
 import type { ApiObject, Namespace, Pod, Stored } from '#kit/api/objects.ts'
-import type { ApiResponse, FieldError } from '#kit/contracts/apiserver.ts'
+import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { customKindOf } from '../kinds/custom-kind.ts'
 import { addedErrors, finalizerErrors } from '../validation/field-checks.ts'
 import { validateApproval, withStoredDecisions } from '../validation/signing-request.ts'
 import { validateStatus } from '../validation/status.ts'
-import { answer, type Call, writtenAnswer } from '../verbs/context.ts'
-import { patchObject } from '../verbs/patch.ts'
-import { getObject } from '../verbs/read.ts'
-import { putObject, type UpdateStrategy } from '../verbs/update.ts'
+import type { UpdateStrategy } from '../verbs/strategy.ts'
 
 type MetadataField = keyof Stored<ApiObject>['metadata']
 
@@ -81,15 +78,4 @@ export const finalizeStrategy: UpdateStrategy = {
 
 function namespaceFinalizerErrors(namespace: ApiObject): FieldError[] {
   return finalizerErrors((namespace as Namespace).spec?.finalizers ?? [], 'spec.finalizers')
-}
-
-/** Handles get, update and patch of such a subresource. */
-export async function handleWithStrategy(call: Call, strategy: UpdateStrategy): Promise<ApiResponse> {
-  const { context, request, info, target, options } = call
-  if (info.verb === 'get') return answer(target, await getObject(context, target, request.query))
-  const written =
-    info.verb === 'update'
-      ? await putObject(context, target, request.body, options, strategy)
-      : await patchObject(context, target, request.contentType, request.body, options, strategy)
-  return writtenAnswer(target, written)
 }

@@ -7,7 +7,6 @@
 
 import { toRfc3339 } from '#apiserver/deletion.ts'
 import { newMetadata } from '#apiserver/metadata.ts'
-import { validateMetadata } from '#apiserver/validation/metadata.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { admit, approve, charge } from '../admission/chain.ts'
@@ -15,12 +14,12 @@ import { alreadyExists, invalid } from '../errors.ts'
 import { applyDefaults } from '../kinds/defaults.ts'
 import type { FieldsEntry } from '../managed-fields/entries.ts'
 import { chooseServiceFamilies, showAddresses, storeNewService, takesAddresses } from '../services/service-writes.ts'
-import { withFieldChecks } from '../validation/field-checks.ts'
 import { newerValueWarnings } from '../validation/newer-fields.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { decodeBody, toStorage } from './decode-body.ts'
 import { randomSuffix } from './random-suffix.ts'
+import { creationErrors } from './strategy.ts'
 import { matchNamespace } from './target.ts'
 import { admissionOptions, type WriteOptions } from './write-options.ts'
 
@@ -81,11 +80,7 @@ export async function createDraft(
   if (await admit(review, context.cluster)) prepareForCreate(row, draft, options)
   chooseServiceFamilies(context, row, draft)
   const name = draft.metadata?.name ?? ''
-  const errors = withFieldChecks(draft, [
-    ...validateMetadata(draft, row.nameFormat),
-    ...(row.validate?.(draft) ?? []),
-    ...(row.validateCreate?.(draft) ?? []),
-  ])
+  const errors = creationErrors(row, draft)
   for (const warning of newerValueWarnings(errors)) options.warn?.(warning)
   if (errors.length > 0) throw invalid(row.resource, name, errors)
   for (const warning of podWarnings(draft)) options.warn?.(warning)

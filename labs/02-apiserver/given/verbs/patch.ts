@@ -16,8 +16,9 @@ import { invalidValue } from '../validation/field-errors.ts'
 import { type ApiContext, present, type Target, type Written } from './context.ts'
 import { createDraft } from './create.ts'
 import { decodeBody, toStorage, warnOfNewerFields, yamlErrors } from './decode-body.ts'
+import { mainStrategy, type UpdateStrategy } from './strategy.ts'
 import { checkName } from './target.ts'
-import { exists, mainStrategy, type NewObject, type UpdateStrategy, updateObject } from './update.ts'
+import { exists, type NewObject, updateObject } from './update.ts'
 import { APPLY_PATCH, type WriteOptions } from './write-options.ts'
 
 const CUSTOM_PATCHES = ['application/json-patch+json', 'application/merge-patch+json', APPLY_PATCH]

@@ -10,7 +10,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { isReadyToBeRemoved } from '#apiserver/deletion.ts'
 import { updatedMetadata } from '#apiserver/metadata.ts'
 import { atRevision, type UpdateOutcome } from '#apiserver/storage/object-store.ts'
-import { validateMetadata, validateMetadataUpdate } from '#apiserver/validation/metadata.ts'
 import type { ApiObject, ObjectMeta, Stored } from '#kit/api/objects.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
@@ -22,38 +21,15 @@ import { conflict, invalid, notFound } from '../errors.ts'
 import { applyDefaults } from '../kinds/defaults.ts'
 import type { FieldsEntry } from '../managed-fields/entries.ts'
 import { chooseServiceFamilies, showAddresses, takesAddresses, updateService } from '../services/service-writes.ts'
-import { addedErrors, checkMetadata, withFieldChecks } from '../validation/field-checks.ts'
 import { goValue, invalidValue } from '../validation/field-errors.ts'
 import { newerValueWarnings } from '../validation/newer-fields.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { createObject } from './create.ts'
 import { decodeBody, inOrder, toStorage } from './decode-body.ts'
+import { mainStrategy, type UpdateStrategy, updateErrors } from './strategy.ts'
 import { checkName, matchNamespace } from './target.ts'
 import { admissionOptions, type WriteOptions } from './write-options.ts'
-
-/** Which part of an object an update may change, and how it is validated. Each subresource has its own strategy. */
-export interface UpdateStrategy {
-  /** "" for the main resource. */
-  readonly subresource: string
-  /** `managedFields` do not change: these fields have no owner. */
-  readonly keepsManagedFields?: true
-  /** Limits the draft to the fields that may change here. Returns the draft or another. */
-  prepare(draft: ApiObject, old: Stored<ApiObject>): ApiObject
-  validate(draft: ApiObject, old: Stored<ApiObject>): readonly FieldError[]
-}
-
-/** The main resource: the row's own rules. */
-export function mainStrategy(row: KindRow): UpdateStrategy {
-  return {
-    subresource: '',
-    prepare(draft, old) {
-      row.prepareForUpdate?.(draft, old)
-      return draft
-    },
-    validate: (draft, old) => [...(row.validate?.(draft) ?? []), ...(row.validateUpdate?.(draft, old) ?? [])],
-  }
-}
 
 /** The source of the new object. */
 export type NewObject = (current: Stored<ApiObject>) => Draft | Promise<Draft>
@@ -201,15 +177,7 @@ async function prepareDraft(
   const review = { ...reviewOf(target, strategy, options, current, draft), sent }
   if (await admit(review, context.cluster)) draft = preparedAgain(draft, current, row, strategy)
   if (!strategy.subresource) chooseServiceFamilies(context, row, draft, current)
-  const ownErrors = [
-    ...validateMetadata(draft, row.nameFormat),
-    ...deletionErrors,
-    ...validateMetadataUpdate(draft, current),
-    ...strategy.validate(draft, current),
-  ]
-  const errors = strategy.subresource
-    ? [...ownErrors, ...addedErrors(checkMetadata, draft, current)]
-    : withFieldChecks(draft, ownErrors, current)
+  const errors = updateErrors(row, strategy, draft, current, deletionErrors)
   for (const warning of newerValueWarnings(errors)) options.warn?.(warning)
   if (errors.length > 0) throw invalid(row.resource, name, errors)
   // A pod itself is updated by programs.
