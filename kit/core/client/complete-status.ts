@@ -47,14 +47,14 @@ export function createStatusCompleter<T extends Reported>(
 
   async function send(object: Reported, report: T['status'], sent: T['status']): Promise<Stored<T>> {
     const answer = await client.update<T>(resource, { ...object, status: sent } as T, 'status')
-    writes.set(answer.metadata.uid, { report, sent, stored: answer.status })
+    writes.set(answer.metadata.uid, { report, sent, stored: structuredClone(answer.status) })
     return answer
   }
 
   /** @param change makes the component's write of the object as it has last reported it */
   async function takeReport(address: ObjectMeta, change: (old: Reported) => Reported): Promise<Stored<T>> {
     const present = await client.get<T>(resource, { namespace: address.namespace, name: address.name ?? '' })
-    const last = lastWrite(present)
+    const last = structuredClone(lastWrite(present))
     const { metadata, status: report } = change({ ...present, status: last.report })
     const { uid = present.metadata.uid, resourceVersion } = metadata ?? {}
     const sent = await complete(present, report)
@@ -70,12 +70,13 @@ export function createStatusCompleter<T extends Reported>(
       ...client,
       update(kind, object, subresource) {
         if (kind !== resource || subresource !== 'status') return client.update(kind, object, subresource)
-        const written = object as Reported
+        const written = asSent(object as Reported)
         return takeReport(written.metadata ?? {}, () => written) as Promise<never>
       },
       patch(kind, ref, type, patch, options) {
         if (kind !== resource || ref.subresource !== 'status') return client.patch(kind, ref, type, patch, options)
-        return takeReport(ref, (old) => patched(old, type, patch)) as Promise<never>
+        const written = asSent(patch)
+        return takeReport(ref, (old) => patched(old, type, written)) as Promise<never>
       },
     },
     async refresh(object) {
@@ -88,6 +89,11 @@ export function createStatusCompleter<T extends Reported>(
       for (const uid of writes.keys()) if (!uids.has(uid)) writes.delete(uid)
     },
   }
+}
+
+/** The component may change what it has sent or received, and that must not change what is remembered here. */
+function asSent<Body>(body: Body): Body {
+  return JSON.parse(JSON.stringify(body))
 }
 
 /** The fields of these statuses are numbers, strings and lists. So a merge patch replaces whole fields. */

@@ -2,6 +2,8 @@
  * How every component except the API server itself talks to the API server. Implemented by kit/core/client/api-client.ts over
  * Kubernetes REST, so a component can be pointed at a real cluster with `--kubeconfig`.
  *
+ * Each answer and each event is the caller's own copy. The caller may change it, and send it back.
+ *
  * Errors: a definite "no" from the server is thrown as StatusError with the server's reason. A request whose outcome is
  * unknown (connection lost, or no answer before the deadline) is thrown as ConnectionError; the write may or may not
  * have happened. A request that the server is too busy for (429) is repeated until its deadline:
