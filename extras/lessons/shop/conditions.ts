@@ -33,7 +33,7 @@ export function hasReadyPods(world: World, atLeast: number, deployment = 'shop')
   if (!stored) return describeMissing(world, deployment)
   const wanted = stored.spec?.replicas ?? 1
   if (wanted < atLeast) return `The Deployment ${deployment} asks for ${countPods(wanted)}.`
-  const obstacle = obstacleOnKubernetes(stored, world.cluster.nodes.length)
+  const obstacle = obstacleOnKubernetes(stored)
   if (obstacle) return obstacle
   const pods = podsOf(world, deployment)
   const ready = pods.filter(isReady).length

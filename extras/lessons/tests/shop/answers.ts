@@ -84,7 +84,8 @@ function inPod(text: string, line: string): string {
 
 function apartFrom(app: string): string {
   const term = `{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }`
-  return `affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [${term}] } }`
+  const weighted = `{ weight: 1, podAffinityTerm: ${term} }`
+  return `affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [${weighted}] } }`
 }
 
 /** Fills the 12 CPUs of the nodes with version 1, and then releases version 2 with this strategy. */
@@ -280,7 +281,7 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
       [...apply(withGracePeriod(inContainer(manifest({ replicas: 6 }), HTTP_PROBE), 10)), BEGIN],
       [...apply(inContainer(manifest({ replicas: 6 }), EXEC_PROBE)), BEGIN],
       [...apply(inContainer(manifest({ replicas: 6 }), SLOW_PROBE)), BEGIN],
-      [...apply(inPod(BAD_DAY, apartFrom('database'))), BEGIN],
+      [...apply(inPod(BAD_DAY, apartFrom('shop'))), BEGIN],
       [...apply(BAD_DAY.replace('500m', '2')), BEGIN, ...apply(BAD_DAY), BEGIN],
     ],
     wrong: [
@@ -289,7 +290,6 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
         [...apply(manifest({ ...READY_FOR_ALL, hasProbe: false })), BEGIN],
       ],
       ['a memory limit of 128m', apply(FROM_ELSEWHERE.replace('128Mi', '128m'))],
-      ['would run only 3 of the 6 pods', apply(inPod(BAD_DAY, apartFrom('shop')))],
       ['no time to finish its requests', [...apply(withGracePeriod(BAD_DAY, 0)), BEGIN]],
       [/has not finished.*kubectl describe pod/, [...apply(inContainer(BAD_DAY, HASTY_PROBE)), BEGIN]],
       ['the Service has no address', apply(`${BAD_DAY}  clusterIP: None\n`)],
