@@ -37,7 +37,7 @@ export function runControllers(component: string, starters: Starters, options: C
   return runAsLeader({ component, client, log, clock, identity: options.identity, lead: start })
 
   function start(): RunningComponent {
-    const informers = createInformers({ client, clock, log })
+    const informers = createInformers({ client, clock, log, skipsFreezing: true })
     const controllers = Object.entries(starters).flatMap(([name, startController]) => {
       if (options.disabled?.includes(name)) return []
       try {

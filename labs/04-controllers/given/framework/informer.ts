@@ -16,6 +16,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { type Clock, pause } from '#kit/contracts/clock.ts'
 import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { deepFreeze } from '#kit/deep-freeze.ts'
 
 /** The pause before the next try. It doubles after each failure, and starts again after a success. */
 const RETRY_FIRST_MS = 100
@@ -27,9 +28,11 @@ export interface InformerOptions {
   readonly indexes: IndexPaths
   readonly clock: Clock
   readonly log: Log
+  /** Saves the time for freezing each object. For controllers whose tests show that they change none. */
+  readonly skipsFreezing?: boolean
 }
 
-/** The informer's interface for controllers: its store and its deltas. */
+/** The informer's interface for controllers: its store and its deltas. All readers share its objects, so they are frozen. */
 export interface Informer<T> {
   /** Resolves when the first list is in the cache and its deltas have been delivered. */
   readonly synced: Promise<void>
@@ -48,6 +51,7 @@ export function startInformer<T>(options: InformerOptions): Informer<T> {
   const { client, resource, clock, log } = options
   const store = new InformerStore<T>(options.indexes)
   const listeners: ((delta: Delta<T>) => void)[] = []
+  const protect = <Value>(value: Value) => (options.skipsFreezing ? value : deepFreeze(value))
   const stopping = new AbortController()
   let markSynced = () => {}
   const synced = new Promise<void>((resolve) => {
@@ -72,7 +76,7 @@ export function startInformer<T>(options: InformerOptions): Informer<T> {
     const next = store.nextRequest()
     if (next.request === 'list') {
       const list = await client.list<T>(resource)
-      for (const delta of store.replace(list)) tell(delta)
+      for (const delta of store.replace(protect(list))) tell(delta)
       markSynced()
       return true
     }
@@ -81,7 +85,7 @@ export function startInformer<T>(options: InformerOptions): Informer<T> {
     for await (const event of client.watch<T>(resource, { resourceVersion }, stopping.signal)) {
       fruitful = true
       traceEvent(resource, event)
-      for (const delta of store.apply(event)) tell(delta)
+      for (const delta of store.apply(protect(event))) tell(delta)
     }
     return fruitful
   }

@@ -6,12 +6,9 @@
 import type { IndexPaths } from '#controllers/informer-store.ts'
 import type * as api from '#kit/api/objects.ts'
 import { type Resource, resourcePath, resources } from '#kit/api/resources.ts'
-import type { ApiClient } from '#kit/contracts/api-client.ts'
-import type { Clock } from '#kit/contracts/clock.ts'
 import type { AnyObject, ResourceName } from '#kit/contracts/controllers.ts'
-import type { Log } from '#kit/contracts/log.ts'
 import { type CustomKinds, startCustomKinds } from './custom-kinds.ts'
-import { type Informer, startInformer } from './informer.ts'
+import { type Informer, type InformerOptions, startInformer } from './informer.ts'
 
 /** Paths of the fields by which controllers look objects up. */
 export const INDEXES = {
@@ -53,7 +50,7 @@ export type Kind<Name extends ResourceName> = Name extends keyof KindOf ? KindOf
 
 export type Informers = ReturnType<typeof createInformers>
 
-export function createInformers(options: { client: ApiClient; clock: Clock; log: Log }) {
+export function createInformers(options: Omit<InformerOptions, 'resource' | 'indexes'>) {
   /** By the path of the resource. */
   const started = new Map<string, Informer<unknown>>()
   let customKinds: CustomKinds | undefined

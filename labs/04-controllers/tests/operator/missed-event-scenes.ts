@@ -8,6 +8,22 @@ import { type OperatorWorld, type StartOperator, startWorld } from './world.ts'
 const SIEVE = 'Sieve, OSDI 2022'
 const component = 'operator'
 
+/** The time in which the operator misses events. */
+interface Gap {
+  begin(world: OperatorWorld): Promise<void>
+  end(world: OperatorWorld): Promise<void>
+  /** Default: ten seconds. */
+  readonly lengthMs?: number
+}
+
+const NETWORK_OUTAGE: Gap = {
+  async begin(world) {
+    await world.fault('the network fails', { type: 'network', component, faults: { lostRequests: 1 } })
+    await world.fault("the operator's watches expire", { type: 'break-watches', component, expired: true })
+  },
+  end: (world) => world.fault('the network works again', { type: 'network', component, faults: {} }),
+}
+
 export function missedEventScenes(start: StartOperator): Scene[] {
   return [
     {
@@ -32,23 +48,23 @@ export function missedEventScenes(start: StartOperator): Scene[] {
         'Meanwhile, one Website is changed, one loses its Service, one is deleted, and one is created.',
       rule: 'A watch can end at any time, and its events can be lost. The operator then lists again, and compares.',
       source: SIEVE,
-      play: (judge) =>
-        missEvents(judge, start, {
-          async begin(world) {
-            await world.fault('the network fails', { type: 'network', component, faults: { lostRequests: 1 } })
-            await world.fault("the operator's watches expire", { type: 'break-watches', component, expired: true })
-          },
-          end: (world) => world.fault('the network works again', { type: 'network', component, faults: {} }),
-        }),
+      play: (judge) => missEvents(judge, start, NETWORK_OUTAGE),
+    },
+    {
+      title: 'recovers within a minute after a long outage of the API server',
+      scenario:
+        'The operator keeps running, but cannot reach the API server for five minutes, and its watches expire. ' +
+        'Meanwhile, one Website is changed, one loses its Service, one is deleted, and one is created.',
+      rule:
+        'Everything is right within 60 seconds after the end of a fault. So the operator never gives up on a list or ' +
+        'a watch, and a delay that doubles after each failure has a limit.',
+      source: SIEVE,
+      play: (judge) => missEvents(judge, start, { ...NETWORK_OUTAGE, lengthMs: 300_000 }),
     },
   ]
 }
 
-async function missEvents(
-  judge: Judge,
-  start: StartOperator,
-  gap: Record<'begin' | 'end', (world: OperatorWorld) => Promise<void>>,
-): Promise<void> {
+async function missEvents(judge: Judge, start: StartOperator, gap: Gap): Promise<void> {
   const world = await startWorld(judge, start)
   const changed = 'default/changed'
   const damaged = 'default/damaged'
@@ -61,7 +77,7 @@ async function missEvents(
   await world.delete(damaged, resources.services)
   await world.delete(deleted)
   await world.create(added, 'open', 0)
-  await judge.run(10_000)
+  await judge.run(gap.lengthMs ?? 10_000)
   await gap.end(world)
   await world.expect(isComplete, changed, damaged, added)
   await world.expect(isGone, deleted)
