@@ -120,3 +120,11 @@ it.each([
   await restore(`*nat\n-D A ${printed}\n-D A ${written}\nCOMMIT\n`)
   expect(parseIptablesSave(await save()).nat.A).toEqual([])
 })
+
+it('keeps a table that it has taken when it refuses the next one, as iptables 1.8.9 does', async () => {
+  const { save, restore } = simulatedIptables(new MemoryIptables())
+  const refused = '*filter\n:B - [0:0]\n-A FORWARD -p tcp --dport 65536 -j REJECT\nCOMMIT\n'
+  await expect(restore(`*nat\n:A - [0:0]\nCOMMIT\n${refused}`)).rejects.toThrow('65535')
+  const { nat, filter } = parseIptablesSave(await save())
+  expect([nat.A, filter.B]).toEqual([[], undefined])
+})

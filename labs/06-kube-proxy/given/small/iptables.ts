@@ -12,7 +12,7 @@ export interface Iptables {
   save(): Promise<string>
   /**
    * `iptables-restore --noflush`: applies the text, each table in one transaction. One line that the kernel refuses
-   * fails its whole table.
+   * fails its whole table and those after it. The tables before it stay applied.
    */
   restore(text: string): Promise<void>
 }

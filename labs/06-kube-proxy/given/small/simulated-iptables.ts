@@ -13,11 +13,18 @@ export function simulatedIptables(kernel: MemoryIptables): Iptables {
   return {
     save: async () => TABLE_NAMES.map((table) => printTable(kernel.rules, table)).join(''),
     async restore(written) {
-      const text = withStoredSpelling(kernel.rules, written)
-      restoreChecked(kernel.rules, text)
-      await kernel.restore(text)
+      for (const table of tablesOf(written)) {
+        const text = withStoredSpelling(kernel.rules, table)
+        restoreChecked(kernel.rules, text)
+        await kernel.restore(text)
+      }
     },
   }
+}
+
+/** Splits a text after each COMMIT. A table that the kernel has taken stays, also if it refuses a later one. */
+export function tablesOf(text: string): string[] {
+  return text.split(/(?<=^COMMIT\n)/m)
 }
 
 function printTable(rules: Rules, table: TableName): string {
