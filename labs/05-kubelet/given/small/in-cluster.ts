@@ -4,11 +4,12 @@ import type { Context } from '#kit/contracts/component-context.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { deepFreeze } from '#kit/deep-freeze.ts'
 import { askOnce } from '../probes/probe-questions.ts'
 import { admittingRuntime } from './admitting-runtime.ts'
 import { holdingRuntime } from './holding-runtime.ts'
 import { kubeletClient, type ReadNodeInfo } from './kubelet-client.ts'
-import type { Machine } from './machine.ts'
+import type { Machine, Runtime } from './machine.ts'
 import { type AskProbe, reportOnPods } from './pod-reports.ts'
 import { rememberingRuntime } from './remembering-runtime.ts'
 import { smallRuntime } from './small-runtime.ts'
@@ -31,8 +32,13 @@ export function kubeletInCluster(
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
   machine = { ...machine, runtime: admittingRuntime(context, machine) }
   if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }
-  machine = { ...machine, runtime: holdingRuntime(context, machine) }
+  machine = { ...machine, runtime: withFrozenSandboxes(holdingRuntime(context, machine)) }
   return runComponent(run, { ...context, client }, machine)
+}
+
+/** As in the tests of step 5.15. */
+function withFrozenSandboxes(runtime: Runtime): Runtime {
+  return { ...runtime, listSandboxes: async (podUid) => (await runtime.listSandboxes(podUid)).map(deepFreeze) }
 }
 
 /** Only pods of this node are probed. So the address from a pod's status is checked, and a probe's `host` is left out. */

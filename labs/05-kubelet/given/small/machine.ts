@@ -15,7 +15,7 @@ export interface Machine {
 
 /** Every call takes time, and can fail. To stop what has stopped, or to remove what is gone, succeeds. */
 export interface Runtime {
-  /** Of one pod, or of all. The oldest comes first. */
+  /** Of one pod, or of all. The oldest comes first. Each sandbox is frozen. */
   listSandboxes(podUid?: string): Promise<Sandbox[]>
   /** Starts a new sandbox with a free address, also if the pod has one already. Returns its id. */
   runSandbox(pod: Stored<Pod>): Promise<string>
