@@ -1461,6 +1461,20 @@
   file: small-scheduler.ts
   find: "needed.memoryBytes <= available.memoryBytes"
   replace: "needed.memoryBytes <= available.memoryBytes && /[MG]i$/.test(node.status?.allocatable?.memory ?? '')"
+- step: "3.13"
+  name: ignores-the-signal
+  mistake: The scheduler still binds pods after its signal has aborted.
+  caughtBy: when its signal aborts
+  file: small-scheduler.ts
+  find: "const { client, log, signal } = context"
+  replace: "context = { ...context, signal: new AbortController().signal }\n  const { client, log, signal } = context"
+- step: "3.13"
+  name: reads-the-leases
+  mistake: Reads the heartbeats of the nodes, which a cluster forbids a scheduler.
+  caughtBy: a pod gets a node
+  file: small-scheduler.ts
+  find: "const nodes = cache<Node>(context, resources.nodes, wake)"
+  replace: "const nodes = cache<Node>(context, resources.nodes, wake)\n  cache(context, resources.leases, wake)"
 - step: "3.2"
   name: updates-a-node-in-place
   mistake: Changes the NodeInfo of a known node, and with it earlier snapshots.

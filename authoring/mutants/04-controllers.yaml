@@ -1882,6 +1882,19 @@
       replace: ""
   find: "  await setAddress(context, website, service.spec?.clusterIP)"
   replace: "  if (!finalizers.includes(FINALIZER)) website = await setFinalizers(context, website, [...others, FINALIZER])\n  await setAddress(context, website, service.spec?.clusterIP)"
+- step: "4.19"
+  name: changes-the-cached-website
+  mistake: Adds the finalizer to the cached Website, so after a failed write the cache has one that the API server lacks.
+  file: operator.ts
+  find: "website = await setFinalizers(context, website, [...others, FINALIZER])"
+  replace: "website = await setFinalizers(context, website, (website.metadata.finalizers = [...others, FINALIZER]))"
+- step: "4.19"
+  name: gives-up-on-the-api-server
+  mistake: Stops its informers after 100 failed requests, so it never recovers from a long outage.
+  caughtBy: long outage of the API server
+  file: operator.ts
+  find: "const informers = createInformers({ client, clock, log })"
+  replace: "let failures = 0\n  const list: typeof client.list = (resource, options) =>\n    client.list<never>(resource, options).catch((error: unknown) => {\n      if (++failures === 100) informers.stop()\n      throw error\n    })\n  const informers = createInformers({ client: { ...client, list }, clock, log })"
 - step: "4.20"
   name: counts-pods-that-are-not-ready
   hint: stage 2
@@ -2282,6 +2295,13 @@
   file: small-deployments.ts
   find: "await scale(set, keep)"
   replace: "await scale(set, keep)\n      const { items } = await client.list(resources.pods)\n      for (const pod of items) if (keep === 0 && controllerOf(pod)?.uid === set.metadata.uid) await client.delete(resources.pods, pod.metadata)"
+- step: "4.20"
+  name: ignores-the-signal
+  mistake: The controller still rolls out templates after its signal has aborted.
+  caughtBy: when its signal aborts
+  file: small-deployments.ts
+  find: "const { client } = context"
+  replace: "context = { ...context, signal: new AbortController().signal }\n  const { client } = context"
 - step: "4.18"
   name: any-condition-means-ready
   mistake: Takes a pod for ready if any of its conditions is True.
@@ -2452,6 +2472,42 @@
       replace: "    const dead: Stored<Node>[] = []\n    const before = heartbeats"
   find: "await giveUp(node)\n    })"
   replace: "dead.push(node)\n    })\n    for (const node of dead) await giveUp(node)"
+- step: "4.18"
+  name: ignores-the-signal
+  mistake: The controllers go on after their signal has aborted.
+  caughtBy: when their signal aborts
+  file: small-controllers.ts
+  find: "const { client, clock, signal } = context"
+  replace: "context = { ...context, signal: new AbortController().signal }\n  const { client, clock, signal } = context"
+- step: "4.18"
+  name: checks-nodes-after-the-abort
+  mistake: Only the loop for dead nodes goes on after the signal has aborted.
+  caughtBy: when their signal aborts
+  file: small-controllers.ts
+  find: "while (!signal.aborted) {"
+  replace: "while (true) {"
+- step: "4.18"
+  name: compares-slices-as-text
+  mistake: Compares the JSON text of the ports, but the API server fills in their names.
+  caughtBy: at rest, nothing is written
+  file: small-controllers.ts
+  prepare:
+    - find: "const wanted = sliceContent(service, selected)"
+      replace: "const content = sliceContent(service, selected)\n    const wanted = { ...content, ports: content.ports?.map((port) => ({ ...port, name: port.name || undefined })) }"
+  find: "!hasFields(slice, wanted)"
+  replace: "!hasFields(slice.endpoints, wanted.endpoints) || JSON.stringify(slice.ports) !== JSON.stringify(wanted.ports)"
+- step: "4.18"
+  name: slice-without-address-type
+  mistake: A new slice has no addressType, so the API server refuses it.
+  file: small-controllers.ts
+  find: "{ ...empty, ...wanted }"
+  replace: "{ metadata: empty.metadata, ...wanted }"
+- step: "4.18"
+  name: waits-for-a-new-generation
+  mistake: Takes only Services with a generation, but a Service has none.
+  file: small-controllers.ts
+  find: "const selector = service.spec?.selector ?? {}"
+  replace: "const selector = service.spec?.selector ?? {}\n    if (!service.metadata.generation) return"
 - step: "4.1"
   name: empty-list-has-no-version
   hint: InformerStore.replace

@@ -1123,7 +1123,7 @@
   mistake: The Node does not say what is allocatable, so no pod fits on it.
   file: small-kubelet.ts
   find: "capacity: allocatable,\n    allocatable,"
-  replace: "capacity: allocatable,"
+  replace: ""
 - step: "5.15"
   name: node-without-address
   caughtBy: it registers its Node
@@ -1327,6 +1327,47 @@
   file: small-kubelet.ts
   find: "await loop.run(pass)"
   replace: "while (!signal.aborted) await Promise.all([pass(), pass(), pass()])"
+- step: "5.15"
+  name: ignores-the-signal
+  mistake: The kubelet goes on after its signal has aborted.
+  caughtBy: when its signal aborts
+  file: small-kubelet.ts
+  find: "const { client, clock, signal } = context"
+  replace: "context = { ...context, signal: new AbortController().signal }\n  const { client, clock, signal } = context"
+- step: "5.15"
+  name: heartbeats-after-the-abort
+  mistake: Only the heartbeats go on after the signal has aborted, so the node looks alive.
+  caughtBy: when its signal aborts
+  file: small-kubelet.ts
+  find: "while (!signal.aborted) {"
+  replace: "while (true) {"
+- step: "5.15"
+  name: kills-pods-at-its-end
+  mistake: Stops all containers when its signal aborts, so each restart of the kubelet is an outage.
+  caughtBy: when its signal aborts
+  file: small-kubelet.ts
+  find: "await loop.run(pass)"
+  replace: "await loop.run(pass)\n  for (const { metadata } of pods()) await killPod(metadata.uid, 30)"
+- step: "5.15"
+  name: lease-without-a-version
+  mistake: Replaces the Lease without its resourceVersion, which the API server refuses for this kind.
+  caughtBy: it sends heartbeats
+  file: small-kubelet.ts
+  find: "{ ...lease, spec }"
+  replace: "{ metadata, spec }"
+- step: "5.15"
+  name: changes-a-sandbox
+  mistake: Reverses the containers of a sandbox in place, which changes their order for the next search.
+  file: small-kubelet.ts
+  find: "const all = sandboxes.flatMap(({ containers }) => containers)"
+  replace: "const all = sandboxes.flatMap(({ containers }) => (containers as RuntimeContainer[]).reverse())"
+- step: "5.15"
+  name: caches-the-leases
+  mistake: Keeps a cache of Leases, which a cluster forbids a kubelet.
+  caughtBy: it registers its Node
+  file: small-kubelet.ts
+  find: "void sendHeartbeats()"
+  replace: "await loop.cache<Lease>(resources.leases)\n  void sendHeartbeats()"
 - step: "5.2"
   name: new-image-repeats-a-success
   mistake: Starts a container that has finished for good, because its image has changed.

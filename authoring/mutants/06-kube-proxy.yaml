@@ -1154,6 +1154,34 @@
   file: small-proxy.ts
   find: "    const rules: Rules = { nat: [], filter: [] }"
   replace: "    const rules: Rules = { nat: [], filter: [] }\n    for (const slice of slices()) void slice.endpoints.length"
+- step: "6.14"
+  name: ignores-the-signal
+  mistake: The proxy still writes rules after its signal has aborted.
+  caughtBy: when its signal aborts
+  file: small-proxy.ts
+  find: "const { clock } = context"
+  replace: "context = { ...context, signal: new AbortController().signal }\n  const { clock } = context"
+- step: "6.14"
+  name: cleans-up-at-its-end
+  mistake: Removes its rules when its signal aborts, so each restart of the proxy is an outage.
+  caughtBy: when its signal aborts
+  file: small-proxy.ts
+  find: "await loop.run(pass)"
+  replace: "await loop.run(pass)\n  await write({ nat: [], filter: [] }, iptables)"
+- step: "6.14"
+  name: repeats-the-same-text
+  mistake: Repeats the text of a write that has failed, so the jumps of its first table are added twice.
+  caughtBy: after its first table
+  file: small-proxy.ts
+  find: "await iptables.restore(`${lines.join('\\n')}\\n`)"
+  replace: "const text = `${lines.join('\\n')}\\n`\n  await iptables.restore(text).catch(() => iptables.restore(text))"
+- step: "6.14"
+  name: gets-each-service
+  mistake: Reads each Service with get, which a cluster forbids a proxy.
+  caughtBy: a cluster IP leads to its pod
+  file: small-proxy.ts
+  find: "async () => addRules(rules, service, slices())"
+  replace: "async () => addRules(rules, await context.client.get<Service>(resources.services, service.metadata), slices())"
 - step: "6.2"
   name: marks-every-port-of-the-cluster-ip
   mistake: Marks packets in the chain by their address alone.

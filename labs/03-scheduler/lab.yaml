@@ -550,7 +550,8 @@ steps:
           Keep two maps, of pods and of nodes, and let the pass read only these. A list replaces a map, and an event
           changes it. When a watch ends, begin again with a list.
         recipe: >-
-          For each kind, run a loop for ever: list, replace the map, and watch from the list's `resourceVersion`. Skip
+          For each kind, loop until `signal.aborted`: list, replace the map, and watch from the list's `resourceVersion`.
+          Skip
           a BOOKMARK. After any end or error, pause and begin again.
       stage 4:
         question: >-

@@ -749,6 +749,10 @@ steps:
     files: [small-controllers.ts]
     size: { functions: 1, lines: 140 }
     tests: [tests/step-18-small-controllers.test.ts]
+    changed:
+      2.1.0: >-
+        The tests' API server now fills in defaults and validates, as a cluster does. Code that compares a slice with
+        what it has sent by JSON text now writes at rest. Compare with `hasFields`.
     hints:
       stage 1:
         question: >-

@@ -488,6 +488,10 @@ steps:
     files: [small-kubelet.ts]
     size: { functions: 1, lines: 176 }
     tests: [tests/step-15-small-kubelet.test.ts]
+    changed:
+      2.1.0: >-
+        The tests' API server now fills in defaults and validates, as a cluster does. So compare a status with
+        `hasFields`. Read the Lease with `get`, and send its `resourceVersion` when you update it.
     hints:
       stage 1:
         question: >-

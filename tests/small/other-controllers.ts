@@ -6,6 +6,7 @@
 import type { EndpointSlice, Lease, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
 import { controllerOf } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import { pause } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -53,7 +54,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       )
       const named = (target: unknown) =>
         pods[0]?.spec?.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === target)?.containerPort
-      const ports = service.spec!.ports!.map(({ name, protocol, targetPort }) => ({
+      const ports = service.spec!.ports!.map(({ name = '', protocol, targetPort }) => ({
         name,
         protocol,
         port: Number(targetPort) || named(targetPort),
@@ -63,7 +64,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       const metadata = { ...childOf(resources.services, service), labels: { 'kubernetes.io/service-name': name } }
       if (!slice)
         await client.create(resources.endpointSlices, { metadata, addressType: 'IPv4', ...wanted }).catch(report)
-      else if (JSON.stringify({ endpoints: slice.endpoints, ports: slice.ports }) !== JSON.stringify(wanted)) {
+      else if (!isSameJson({ endpoints: slice.endpoints ?? [], ports: slice.ports ?? [] }, wanted)) {
         await client.patch(resources.endpointSlices, slice.metadata, MERGE, wanted).catch(report)
       }
     }

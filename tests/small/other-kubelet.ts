@@ -19,7 +19,7 @@ export async function runKubelet(
 ): Promise<void> {
   const ignore = () => {}
   const repeat = async (ms: number, step: () => Promise<unknown>) => {
-    while ((await step().catch(ignore)) !== 'done') await pause(clock, ms, signal)
+    while (!signal.aborted && (await step().catch(ignore)) !== 'done') await pause(clock, ms, signal)
   }
 
   void repeat(5_000, async () => {

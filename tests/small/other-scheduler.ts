@@ -10,9 +10,10 @@ import { startListWatch } from '#kit/client/list-watch.ts'
 import { ConnectionError } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 
-export async function runScheduler({ client, clock }: Context): Promise<void> {
+export async function runScheduler({ client, clock, signal }: Context): Promise<void> {
   let state: 'idle' | 'busy' | 'again' = 'idle'
   function trigger(): void {
+    if (signal.aborted) return
     if (state === 'idle') clock.setTimer(100, () => void bindAll().catch(trigger).then(next))
     state = state === 'idle' ? 'busy' : 'again'
   }

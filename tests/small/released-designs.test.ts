@@ -27,6 +27,8 @@ describe('the released controllers', () =>
     'a named port can be in any container': "the `name` of one of the pod's `spec.containers[].ports`",
     'one node that fails does not stop the others': 'A failure with one object never stops the others',
     'a node can die before its first heartbeat': 'A node counts as dead after 30 to 90 seconds without a heartbeat',
+    'at rest, nothing is written': 'At rest, nothing is written',
+    'a restart leaves the slices alone': 'At rest, nothing is written',
     'a dead node is given up only once': 'At rest, nothing is written',
     'a new pod with an old name is not deleted': PRECONDITION,
     'a new slice with an old name is not deleted': PRECONDITION,
@@ -36,6 +38,7 @@ describe('the released controllers', () =>
 
 describe('the released kubelet', () =>
   testReleased(kubeletStages(runKubelet), {
+    'it ends when its signal aborts, and its containers run on': 'until `context.signal` aborts',
     'the containers of a pod share its grace period': 'the time that its containers get to end',
     'a pod that has ended never runs again, even if the runtime forgets it':
       'A pod that has succeeded or failed never runs again',

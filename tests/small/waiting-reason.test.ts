@@ -15,9 +15,9 @@ import { runScheduler } from './other-scheduler.ts'
 describe('a scheduler that says why a pod waits', () => testScenes(stagesOf(runWithReasons)))
 
 async function runWithReasons(context: Context): Promise<void> {
-  const { client, clock, log } = context
+  const { client, clock, log, signal } = context
   function explain(pod: Stored<Pod>): void {
-    if (pod.spec?.nodeName || pod.spec?.schedulerName !== 'default-scheduler') return
+    if (signal.aborted || pod.spec?.nodeName || pod.spec?.schedulerName !== 'default-scheduler') return
     const conditions = [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }]
     const explained = { ...pod, status: { ...pod.status, conditions } }
     // If the pod has got a node by then, the API server refuses this old version.

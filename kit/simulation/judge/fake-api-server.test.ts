@@ -1,4 +1,4 @@
-/** The API server of the scenes serves what the small API server serves. */
+/** The API server of the scenes serves what the small API server serves, by the rules of the big one. */
 import { expect, it } from 'vitest'
 import { SMALL_KINDS } from '#apiserver/given/small/kinds.ts'
 import type { ReplicaSet } from '#kit/api/objects.ts'
@@ -8,12 +8,15 @@ import { SELECTABLE_FIELDS } from './fake-api-server.ts'
 import { FakeCluster } from './fake-cluster.ts'
 import { Judge } from './judge.ts'
 
+const labels = { app: 'web' }
+const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'demo' }] } }
+
 /** Returns the cluster after the request, and the request's error. */
 async function send(request: (client: ApiClient) => Promise<unknown>) {
   const judge = new Judge(1)
   let error: unknown
   const cluster = new FakeCluster(judge, ({ client }) => request(client).catch((thrown: unknown) => (error = thrown)))
-  cluster.create(resources.replicaSets, 'web', { spec: { replicas: 1, selector: { matchLabels: { app: 'web' } } } })
+  cluster.create(resources.replicaSets, 'web', { spec: { replicas: 1, selector: { matchLabels: labels }, template } })
   cluster.start()
   await judge.oversee(() => judge.run(1_000))
   return { cluster, error }
@@ -25,14 +28,14 @@ it('scales a ReplicaSet', async () => {
   const { cluster } = await send((client) =>
     client.patch(resources.replicaSets, ref, 'application/merge-patch+json', patch),
   )
-  expect(cluster.get<ReplicaSet>(resources.replicaSets, 'web')?.spec).toEqual({
+  expect(cluster.get<ReplicaSet>(resources.replicaSets, 'web')?.spec).toMatchObject({
     replicas: 3,
-    selector: { matchLabels: { app: 'web' } },
+    selector: { matchLabels: labels },
   })
 })
 
 it('has the Events of the core group only', async () => {
-  const event = { metadata: { namespace: 'default', name: 'scheduled' } }
+  const event = { metadata: { namespace: 'default', name: 'scheduled' }, involvedObject: { namespace: 'default' } }
   const { cluster } = await send((client) => client.create(resources.coreEvents, event))
   expect(cluster.list(resources.coreEvents)).toHaveLength(1)
   const { error } = await send((client) => client.create(resources.events, event))

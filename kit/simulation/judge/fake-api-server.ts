@@ -1,24 +1,28 @@
 /**
  * The API server of a fake cluster: the test double of `kit/simulators`, on simulated time. It answers the
- * requests that the small API server of lab 2 answers, and fails the scene for any other. Its faults can hit a single
- * kind or request.
+ * requests that the small API server of lab 2 answers, and fails the scene for any other. Its store applies the rules of
+ * the big API server. Its faults can hit a single kind or request.
  */
+import { type PolicyRule, ruleAllows } from '#apiserver/auth/rbac.ts'
+import { parseRequestInfo } from '#apiserver/request-info.ts'
 import { parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
 import { SMALL_RESOURCES, SMALL_SUBRESOURCES } from '#kit/api/small-resources.ts'
-import { StatusError } from '#kit/api/status-error.ts'
+import { hasReason, StatusError } from '#kit/api/status-error.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { Channel } from '#kubelet/given/fake-runtime/channel.ts'
 import { answerTo, parseTarget } from '#simulators/api-server/answer.ts'
-import { type SimStore, storeName } from '#simulators/api-server/store.ts'
+import { storeName } from '#simulators/api-server/store.ts'
 import { follow } from '#simulators/api-server/watch.ts'
+import { requestOf } from '#simulators/memory-client.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
 import type { SentWrite } from './describe-moment.ts'
 import type { Caller, Judge } from './judge.ts'
+import type { ValidatingStore } from './validating-store.ts'
 
 /** A request of the learner's code. */
 export interface SeenRequest {
@@ -36,6 +40,13 @@ export interface JudgedCall extends ApiCall {
   /** Counts the requests of a scene, from 0. */
   readonly number: number
   readonly caller: Caller
+}
+
+/** What RBAC allows a component in a cluster. */
+export interface Permissions {
+  readonly rules: readonly PolicyRule[]
+  /** A sentence for the report of a request that they do not allow. */
+  readonly advice: string
 }
 
 /** Hears of the messages that reach and leave the server. */
@@ -94,20 +105,20 @@ export class FakeApiServer implements ApiServer {
   readonly watchLagMs = new Map<Resource, number>()
   /** Lists of these kinds take so many milliseconds. */
   readonly listDelayMs = new Map<Resource, number>()
+  /** A request that they do not allow fails the scene. Without them, all is allowed. */
+  permissions: Permissions | undefined
   refuses: (request: SeenRequest) => boolean = () => false
   /** Is called directly after a request was carried out. */
   onServed: (request: SeenRequest) => void = () => {}
-  /** True while the store changes for the learner's code. */
-  isServing = false
   /** The last write of the learner's code that has arrived. */
   lastWrite: SentWrite | undefined
   observer: ServerObserver | undefined
   /** For each open watch, how to send it a BOOKMARK. */
   readonly #bookmarkSenders = new Set<() => void>()
-  readonly #store: SimStore
+  readonly #store: ValidatingStore
   readonly #judge: Judge
 
-  constructor(process: Process, store: SimStore, judge: Judge) {
+  constructor(process: Process, store: ValidatingStore, judge: Judge) {
     this.process = process
     this.#store = store
     this.#judge = judge
@@ -133,6 +144,7 @@ export class FakeApiServer implements ApiServer {
         throw new StatusError(404, 'NotFound', `only ${apiVersionOf(resource)} has ${resource.plural} here`)
       }
       checkFieldSelector(resource, call)
+      this.#checkPermission(request, call)
       if (this.refuses(request)) throw new StatusError(403, 'Forbidden', 'the scene refuses this request')
       const delayMs = verb === 'list' && this.listDelayMs.get(resource)
       if (delayMs) await this.process.sleep(delayMs)
@@ -147,9 +159,10 @@ export class FakeApiServer implements ApiServer {
     } catch (error) {
       if (error instanceof StatusError) {
         write.refusal = `${error.reason}: ${error.message}`
-        this.#judge.record(
-          `the API server refuses to ${sentenceOf(describeCall(call))}. ${error.reason}: ${error.message}`,
-        )
+        const refuses = `refuses to ${sentenceOf(describeCall(call))}. ${write.refusal}`
+        this.#judge.record(`the API server ${refuses}`)
+        // Such a request is wrong whatever the cache says, so a second try cannot help.
+        if (hasReason(error, 'Invalid', 'BadRequest')) this.#judge.report(`The API server ${refuses}`, call.caller)
       } else {
         const request = `${call.method} ${call.path}`
         this.#judge.report(
@@ -162,18 +175,27 @@ export class FakeApiServer implements ApiServer {
     }
   }
 
+  #checkPermission(request: SeenRequest, call: JudgedCall): void {
+    if (!this.permissions) return
+    const info = parseRequestInfo(requestOf(call, {}))
+    const { rules, advice } = this.permissions
+    if (rules.some((rule) => ruleAllows(rule, info))) return
+    const forbidden = `You have asked to ${sentenceOf(request)}, which a cluster forbids your component.`
+    this.#judge.report(`${forbidden} ${advice}`, call.caller)
+  }
+
   #checkUid({ namespace, name = '' }: SeenRequest, { metadata }: Binding): void {
     if (!metadata?.uid || metadata.uid === this.#store.get('pods', namespace, name).metadata.uid) return
     throw new StatusError(409, 'Conflict', 'the uid of the Binding is not that of the pod')
   }
 
   #answer({ method, path, body, contentType = '' }: ApiCall, query: URLSearchParams): Answer {
-    this.isServing = true
+    this.#store.isServing = true
     try {
       const object = answerTo(this.#store, parseTarget(path), { method, path, body }, query, contentType) as ApiObject
       return { kind: 'object', code: 200, object }
     } finally {
-      this.isServing = false
+      this.#store.isServing = false
     }
   }
 

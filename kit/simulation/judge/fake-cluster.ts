@@ -9,7 +9,7 @@ import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { type HistoryEntry, SimStore, storeName } from '#simulators/api-server/store.ts'
+import { type HistoryEntry, storeName } from '#simulators/api-server/store.ts'
 import type { Random } from '#simulators/random.ts'
 import { EventLoop } from '../event-loop.ts'
 import type { Write } from '../journal.ts'
@@ -21,9 +21,11 @@ import { describeChange } from './describe-change.ts'
 import { describeLastWrite, describeObjects } from './describe-moment.ts'
 import { asSentWrite, FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
-import type { FullFinding } from './finding.ts'
+import { about, type FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
+import { YOU } from './messages.ts'
 import type { ToldObjects } from './told-objects.ts'
+import { ValidatingStore } from './validating-store.ts'
 
 /**
  * One life of the learner's component. Its other seams must answer through `process`, so that a crash silences them.
@@ -39,6 +41,10 @@ export interface Change<T> {
 /** More calls than this in 10 seconds come from a loop without a pause. */
 const MAX_CALLS = 1_500
 const DOWN_MS = 1_000
+/** After its signal has aborted, a component has this time to finish what it has begun. */
+const STOP_MS = 60_000
+/** A loop that only reads does no harm after the abort. With this delay, it stays below `MAX_CALLS` without a pause. */
+const DELAY_AFTER_STOP_MS = 200
 
 export class FakeCluster implements SimulatedTime {
   readonly judge: Judge
@@ -48,10 +54,11 @@ export class FakeCluster implements SimulatedTime {
   readonly random: Random
   readonly #connection: FakeConnection
   readonly #loop = new EventLoop()
-  readonly #store: SimStore
+  readonly #store: ValidatingStore
   readonly #link: Link
   readonly #launch: Launch
   #process: Process | undefined
+  #stopping = new AbortController()
   #isReachable = true
   #calls = { sinceMs: 0, count: 0 }
 
@@ -61,7 +68,7 @@ export class FakeCluster implements SimulatedTime {
     this.clock = process.clock
     this.random = seededRandom(judge.seed, 'scene')
     this.#launch = launch
-    this.#store = new SimStore(this.clock, seededEntropy(judge.seed, 'names'))
+    this.#store = new ValidatingStore(this.clock, seededEntropy(judge.seed, 'names'))
     this.server = new FakeApiServer(process, this.#store, judge)
     this.#link = new Link({
       loop: this.#loop,
@@ -106,11 +113,33 @@ export class FakeCluster implements SimulatedTime {
   /** Starts the learner's component. */
   start(): void {
     const process = new Process(this.#loop, this.judge.log, (error) => this.judge.reportUncaught(error))
-    const { signal } = new AbortController()
+    this.#stopping = new AbortController()
+    const { signal } = this.#stopping
     this.#process = process
     this.judge.record('your component starts')
     const context = { client: this.#connection.clientFor(process), clock: process.clock, log: this.judge.log, signal }
     process.plan(0, undefined, () => void this.#launch(context, process))
+  }
+
+  /**
+   * Aborts the component's signal. A cluster would now end the process. Here it runs on, and fails the scene if it still
+   * changes anything after `STOP_MS`.
+   *
+   * @param giveWork causes what a running component would react to
+   */
+  async expectEnd(giveWork: () => void): Promise<void> {
+    const { judge } = this
+    judge.note('your signal aborts')
+    judge.hasAborted = true
+    this.#link.faults = { delayMs: DELAY_AFTER_STOP_MS }
+    this.#stopping.abort()
+    await judge.run(STOP_MS)
+    judge.activity.writes.clear()
+    giveWork()
+    await judge.runUntil(() => judge.activity.writes.size > 0, 2 * STOP_MS)
+    for (const [name, { lastCaller }] of judge.activity.writes) {
+      judge.fail(about(YOU, `Your signal aborted over a minute ago, but your code still calls ${name}.`), lastCaller)
+    }
   }
 
   /** As `kill -9`. */
@@ -149,6 +178,14 @@ export class FakeCluster implements SimulatedTime {
     return this.#store.create(storeName(resource), copy(typed), namespace) as Stored<T>
   }
 
+  /** The scene's writes in `write` are stored as they are. For rules about fields that are missing or empty. */
+  withoutDefaults<Result>(write: () => Result): Result {
+    this.#store.skipsDefaults = true
+    const result = write()
+    this.#store.skipsDefaults = false
+    return result
+  }
+
   /** `edit` changes a copy of the object, also its status. */
   change<T>(resource: Resource, key: string, edit: (object: Stored<T>) => void): void {
     const { namespace, name } = refOf(resource, key)
@@ -169,7 +206,7 @@ export class FakeCluster implements SimulatedTime {
     this.#store.subscribe(({ resource: changed, type, object, previous }) => {
       if (changed !== storeName(resource)) return
       const after = type === 'DELETED' ? undefined : object
-      listener({ isYours: this.server.isServing, before: previous, after } as Change<T>)
+      listener({ isYours: this.#store.isServing, before: previous, after } as Change<T>)
     })
   }
 
@@ -265,7 +302,7 @@ export class FakeCluster implements SimulatedTime {
   }
 
   #record({ resource, type, object, previous: before, revision }: HistoryEntry): void {
-    const by = this.server.isServing ? 'you' : 'the scene'
+    const by = this.#store.isServing ? 'you' : 'the scene'
     // The heartbeats of other nodes would hide everything else.
     if (resource === storeName(resources.leases) && by !== 'you') return
     const after = type === 'DELETED' ? undefined : object

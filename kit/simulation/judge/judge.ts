@@ -56,6 +56,8 @@ export class Judge {
   onMoment: ((world: SimulatedTime) => void) | undefined
   /** A world describes the moment of a problem here, as paragraphs of the report. */
   describeMoment: (finding: FullFinding) => string[] = () => []
+  /** The component's signal has aborted. It may now end with an error, such as that of `signal.throwIfAborted()`. */
+  hasAborted = false
   readonly #checks = new Set<Check>()
   #world: SimulatedTime | undefined
   /** The first one counts. */
@@ -146,7 +148,7 @@ export class Judge {
 
   /** For an error that the learner's code has not caught. In a cluster, such an error ends the process. */
   reportUncaught(error: unknown): void {
-    if (this.#problem) return
+    if (this.#problem || this.#isOrderlyEnd(error)) return
     this.#thrown = error
     // A bug is to be fixed, not survived.
     const rule = isBug(error) ? '' : ' A component must keep running, whatever fails.'
@@ -188,6 +190,7 @@ export class Judge {
   async oversee(play: () => Promise<void>): Promise<void> {
     try {
       await withUnhandledRejections(play, (error) => {
+        if (this.#isOrderlyEnd(error)) return
         if (this.#problem?.message !== NEVER_WAITS) this.#thrown ??= error
         this.report(about(YOU, 'An async function of yours has failed, and nothing has caught its error.'))
       })
@@ -195,6 +198,10 @@ export class Judge {
       if (!this.#problem) throw error
     }
     if (this.#problem) throw this.#failure()
+  }
+
+  #isOrderlyEnd(error: unknown): boolean {
+    return this.hasAborted && !isBug(error)
   }
 
   #keep(problem: Problem): void {

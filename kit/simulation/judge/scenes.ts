@@ -17,6 +17,12 @@ export interface Scene extends TestTexts {
 /** The scenes of each stage, by its name, in order. */
 export type Stages = Readonly<Record<string, readonly Scene[]>>
 
+/** The rule of each scene that calls `expectEnd`. */
+export const RULE_OF_SIGNAL =
+  'When the signal aborts, a component starts no more work, and leaves the cluster as it is. From then on, pause ' +
+  'returns at once, so a loop with a pause must check signal.aborted.'
+export const SOURCE_OF_SIGNAL = 'kit/core/contracts/component-context.ts (Context.signal)'
+
 /** For scenes that all begin with a new world of one kind. */
 export function scenesIn<World>(createWorld: (judge: Judge) => World) {
   type Script = Omit<Scene, 'title' | 'source' | 'play'> & { play(world: World, judge: Judge): Promise<void> }

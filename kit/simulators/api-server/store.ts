@@ -57,25 +57,20 @@ export class SimStore {
 
   get(resource: string, namespace: string | undefined, name: string): SimObject {
     const found = this.#objects.get(resource)?.get(objectKey({ metadata: { ...(namespace && { namespace }), name } }))
-    if (!found) throw notFound(kindOf(resource, namespace).resource, name)
+    if (!found) throw notFound(this.traitsOf(resource, namespace).resource, name)
     return found
   }
 
   create(resource: string, object: ApiObject, namespace: string | undefined): SimObject {
-    const kind = kindOf(resource, namespace)
+    const kind = this.traitsOf(resource, namespace)
     if (namespace && this.#objects.get('namespaces')?.get(namespace)?.metadata.deletionTimestamp) {
       const why = `unable to create new content in namespace ${namespace} because it is being terminated`
       throw forbidden(kind.resource, object.metadata?.name ?? '', why)
     }
     const facts = { now: this.#now(), uid: this.#entropy.uuid(), suffix: randomSuffix(this.#entropy.random) }
     const metadata = newMetadata(object.metadata ?? {}, kind, namespace ?? '', facts)
-    const created = { ...object, metadata } as SimObject
+    const created = this.prepareNew(resource, { ...object, metadata } as SimObject)
     if (this.#objects.get(resource)?.has(objectKey(created))) throw alreadyExists(kind.resource, created.metadata.name)
-    if (resource === 'namespaces') {
-      created.spec = { finalizers: ['kubernetes'], ...(created.spec as object) }
-      created.status = { phase: 'Active' }
-    }
-    if (resource === 'pods') created.status = { phase: 'Pending', ...(created.status as object) }
     return this.#write(resource, 'ADDED', created)
   }
 
@@ -88,7 +83,7 @@ export class SimStore {
     let draft: ApiObject = { ...next, ...('status' in old && { status: old.status }) }
     if (part === 'status') draft = onlyStatus(next, old)
     if (part === 'finalize') draft = onlyFinalizers(next, old)
-    const updated = { ...draft, metadata: updatedMetadata(draft, old, kindOf(resource, namespace)) } as SimObject
+    const updated = { ...draft, metadata: updatedMetadata(draft, old, this.traitsOf(resource, namespace)) } as SimObject
     if (isDeepStrictEqual(updated, old)) return old
     const isOver = isReadyToBeRemoved(updated, otherFinalizers(resource, updated) ?? [])
     return this.#write(resource, isOver ? 'DELETED' : 'MODIFIED', updated)
@@ -101,7 +96,7 @@ export class SimStore {
 
   delete(resource: string, namespace: string | undefined, name: string, options: DeleteOptions): SimObject {
     const object = this.get(resource, namespace, name)
-    checkPreconditions(options.preconditions ?? {}, object, kindOf(resource, namespace))
+    checkPreconditions(options.preconditions ?? {}, object, this.traitsOf(resource, namespace))
     const traits = { gracefulDeletion: resource === 'pods', otherFinalizers: otherFinalizers(resource, object) }
     const decision = decideDeletion(object, options, traits, this.#clock.now())
     if (decision.action === 'wait') return object
@@ -120,6 +115,18 @@ export class SimStore {
   compact(): void {
     this.compactedRevision = this.revision
     this.history.length = 0
+  }
+
+  /** Adds what the server sets in a new object of this kind. */
+  protected prepareNew(resource: string, object: SimObject): SimObject {
+    if (resource === 'pods') return { ...object, status: { phase: 'Pending', ...(object.status as object) } }
+    if (resource !== 'namespaces') return object
+    return { ...object, spec: { finalizers: ['kubernetes'], ...(object.spec as object) }, status: { phase: 'Active' } }
+  }
+
+  protected traitsOf(resource: string, namespace: string | undefined): KindTraits {
+    const custom = { ...resources.configMaps, group: '', plural: resource, namespaced: namespace !== undefined }
+    return { resource: kinds.get(resource) ?? custom, hasGeneration: true }
   }
 
   /** Gives the object the next revision, and notifies all watchers. */
@@ -144,11 +151,6 @@ export class SimStore {
 }
 
 const kinds = new Map<string, Resource>(Object.values(resources).map((resource) => [storeName(resource), resource]))
-
-function kindOf(name: string, namespace: string | undefined): KindTraits {
-  const custom = { ...resources.configMaps, group: '', plural: name, namespaced: namespace !== undefined }
-  return { resource: kinds.get(name) ?? custom, hasGeneration: true }
-}
 
 /** Only namespaces have them. */
 function otherFinalizers(resource: string, { spec }: ApiObject): readonly string[] | undefined {

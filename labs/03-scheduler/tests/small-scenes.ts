@@ -2,7 +2,7 @@
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
-import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { RULE_OF_SIGNAL, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
 import { type Scheduler, SchedulerWorld } from './small-world.ts'
 
 const ONE_CPU = [{ cpu: '1' }]
@@ -28,7 +28,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('pods that come later get a node, in every namespace', SCHEDULER, {
         scenario: 'Your scheduler runs. Two pods with the same name are created, in two namespaces.',
-        rule: 'A scheduler never ends. It serves all namespaces.',
+        rule: 'A scheduler does not end by itself. It serves all namespaces.',
         async play(world, judge) {
           world.addNode('node-1')
           world.start()
@@ -36,6 +36,17 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.addPod('web')
           world.addPod('shop/web')
           await world.allBound()
+        },
+      }),
+      scene('it ends when its signal aborts', SOURCE_OF_SIGNAL, {
+        scenario: 'Your scheduler has bound a pod. Then its signal aborts. A minute later, another pod is created.',
+        rule: RULE_OF_SIGNAL,
+        async play(world) {
+          world.addNode('node-1')
+          world.addPod('web')
+          world.start()
+          await world.allBound()
+          await world.expectEnd(() => world.addPod('late'))
         },
       }),
     ],
@@ -67,8 +78,9 @@ export function stagesOf(scheduler: Scheduler): Stages {
         rule: 'A node without the condition Ready is not ready. A node must have all labels of the nodeSelector.',
         async play(world, judge) {
           const labels = { disk: 'ssd', zone: 'a' }
+          const conditions = [{ type: 'MemoryPressure', status: 'False' }]
           world.addNode('node-1', {}, { metadata: { labels: { ...labels, zone: 'b' } } })
-          world.addNode('node-2', {}, { metadata: { labels }, status: { conditions: [] } })
+          world.addNode('node-2', {}, { metadata: { labels }, status: { conditions } })
           world.addPod('web', ONE_CPU, { nodeSelector: labels })
           world.start()
           await judge.run(15_000)
@@ -172,7 +184,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
         },
       }),
       scene('a pod that runs keeps its room', SCHEDULER, {
-        scenario: 'The only node is full, and a pod waits. Then the pod on the node gets the phase Running.',
+        scenario:
+          'The only node is full, and a pod waits. Then the pod on the node gets the phase Running. Later, a node is added.',
         rule: 'A pod takes its room while it is Pending, and while it is Running.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
@@ -182,6 +195,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await judge.run(5_000)
           world.change<Pod>(resources.pods, 'old', (pod) => Object.assign(pod, { status: { phase: 'Running' } }))
           await judge.run(30_000)
+          world.addNode('node-2')
+          await world.allBound()
         },
       }),
       scene('any change of a node can let a pod in', SCHEDULER, {
@@ -202,13 +217,13 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.start()
           for (const change of changes) {
             await judge.run(5_000)
-            world.change<Node>(resources.nodes, 'node-1', change)
+            world.withoutDefaults(() => world.change<Node>(resources.nodes, 'node-1', change))
             await world.allBound()
           }
         },
       }),
       scene('a pod that fits nowhere gets no Binding', SCHEDULER, {
-        scenario: 'A pod requests more cpu than the only node has.',
+        scenario: 'A pod requests more cpu than the only node has. Later, a larger node is added.',
         rule: 'If no node fits, the scheduler sends no Binding. The pod waits, and nothing is written meanwhile.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
@@ -216,9 +231,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.start()
           await judge.run(30_000)
           const binding = world.requests.find(isBinding)
-          if (!binding) return world.expectRest(30_000)
           const message = 'The pod large fits nowhere, but you have sent a Binding for it.'
-          judge.fail(world.aboutPod('large', message), binding.caller)
+          if (binding) judge.fail(world.aboutPod('large', message), binding.caller)
+          await world.expectRest(30_000)
+          world.addNode('node-2')
+          await world.allBound()
         },
       }),
       scene('pods and nodes as a cluster has them', SCHEDULER, {
@@ -295,6 +312,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
           }
           world.start()
           await world.judge.run(1_000)
+          const hasListed = () => (world.get(resources.pods, 'old') ? 'You have not listed the pods.' : undefined)
+          await world.judge.eventually(hasListed, 30_000)
           await world.allBound()
         },
       }),

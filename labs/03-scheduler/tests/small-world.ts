@@ -1,5 +1,6 @@
 /** The world of the small scheduler: nodes, pods, and the rules that every binding must keep. */
 
+import { rulesOfUser } from '#apiserver/given/bootstrap/roles.ts'
 import { hasFields } from '#kit/api/has-fields.ts'
 import { type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
@@ -20,10 +21,14 @@ export class SchedulerWorld extends FakeCluster {
   constructor(judge: Judge, scheduler: Scheduler) {
     super(judge, (context) => judge.start(scheduler, context))
     judge.describeMoment = (finding) => this.describeMoment(finding, [resources.nodes, resources.pods])
+    this.server.permissions = {
+      rules: rulesOfUser('system:kube-scheduler'),
+      advice: 'A scheduler reads pods and nodes, and sets spec.nodeName by creating a Binding.',
+    }
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
       if (!isYours) return
       if (!before || !after || after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp) {
-        return judge.report('You have created or deleted a pod. A scheduler only binds pods.')
+        return judge.report('You have deleted a pod. A scheduler only binds pods.')
       }
       const node = after.spec?.nodeName
       if (!node && !differsOnlyInPodScheduled(before, after)) {
@@ -45,9 +50,7 @@ export class SchedulerWorld extends FakeCluster {
       const spec = this.get<Pod>(resources.pods, `${namespace}/${name}`)?.spec
       const isWaiting = spec?.schedulerName === 'default-scheduler' && !spec.nodeName
       // The listener above checks what this write has changed.
-      if (subresource === 'status' && isWaiting) return
-      if (subresource) judge.report(`You have changed the ${subresource} of the pod ${name}. ${ONLY_THE_REASON}`)
-      else judge.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
+      if (!isWaiting) judge.report(`You have changed the ${subresource} of the pod ${name}. ${ONLY_THE_REASON}`)
     }
   }
 

@@ -1,7 +1,7 @@
 /** The scenes of step 6.14. */
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { RULE_OF_SIGNAL, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
 import { CHANGE_MS, type KubeProxy, notReady, ProxyWorld } from './small-world.ts'
 
 const VIRTUAL_IPS = 'Kubernetes documentation "Virtual IPs and Service Proxies"'
@@ -27,14 +27,17 @@ export function stagesOf(proxy: KubeProxy): Stages {
   }
 
   /**
-   * While "web" is served, the scene adds objects that make no sense. Afterwards, a change of "web" must still arrive.
+   * While "web" is served, the scene adds objects that make no sense. Afterwards, changes of "web" must still arrive.
    */
   async function survive(world: ProxyWorld, addNonsense: () => void): Promise<void> {
     await serve(world, [A])
-    addNonsense()
+    world.withoutDefaults(addNonsense)
     await world.judge.run(2_000)
     world.setSlice('web-1', [B])
     await world.expect([world.leadsTo(WEB, at(B))])
+    // This change is in the table filter, which the kernel can refuse although it takes nat.
+    world.setSlice('web-1', [])
+    await world.expect([world.leadsTo(WEB, 'rejected')])
   }
 
   return {
@@ -213,8 +216,10 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario: 'The port of a Service has the empty name. The port of its slice has no name at all.',
         rule: 'No name is the same as the empty name, in a Service and in a slice.',
         async play(world) {
-          world.addService('web', WEB.destination, [{ name: '', protocol: 'TCP', port: 80, targetPort: 8080 }])
-          world.setSlice('web-1', [A], [{ protocol: 'TCP', port: 8080 }])
+          world.withoutDefaults(() => {
+            world.addService('web', WEB.destination, [{ name: '', protocol: 'TCP', port: 80, targetPort: 8080 }])
+            world.setSlice('web-1', [A], [{ protocol: 'TCP', port: 8080 }])
+          })
           world.start()
           await world.expect([world.leadsTo(WEB, at(A))])
         },
@@ -330,6 +335,15 @@ export function stagesOf(proxy: KubeProxy): Stages {
           }
         },
       }),
+      scene('it ends when its signal aborts, and its rules stay', SOURCE_OF_SIGNAL, {
+        scenario: 'Your proxy serves a Service. Then its signal aborts. A minute later, a pod is replaced.',
+        rule: RULE_OF_SIGNAL,
+        async play(world, judge) {
+          await serve(world, [A])
+          judge.always(world.leadsTo(WEB, at(A)))
+          await world.expectEnd(() => world.setSlice('web-1', [B]))
+        },
+      }),
       scene('the rules outlast the API server', PROXIER, {
         scenario: 'Your proxy cannot reach the API server for a while. In that time, a pod is replaced.',
         rule: 'While the API server is away, the rules stay. When it is back, they follow what has changed.',
@@ -375,8 +389,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
           }
           world.crash()
           await judge.run(5_000)
-          const more = () => `The kernel has ${world.ruleCount} rules. For the same Service, it had ${count}.`
-          await world.expect([() => (world.ruleCount > count ? more() : undefined)])
+          await world.expect([world.hasAtMost(count)])
         },
       }),
     ],
@@ -400,6 +413,23 @@ export function stagesOf(proxy: KubeProxy): Stages {
           world.failures = 1
           world.setSlice('web-1', [B])
           await world.expect([world.leadsTo(WEB, at(B))], MINUTE_MS + CHANGE_MS)
+        },
+      }),
+      scene('a write can fail after its first table', PROXIER, {
+        scenario:
+          'The node loses all your rules. The next two calls of restore apply their first table, and then fail.',
+        rule:
+          'Each table is a transaction of its own, so a call that fails may have changed one. ' +
+          'Rules do not pile up when a write is repeated.',
+        async play(world, judge) {
+          await serve(world, [A])
+          await judge.run(5_000)
+          const count = world.ruleCount
+          world.loseRules()
+          world.failuresAfterFirstTable = 2
+          const isRepeated = () => (world.kernelRefusal ? 'You have not repeated the write that failed.' : undefined)
+          await world.expect([world.leadsTo(WEB, at(A)), isRepeated], 3 * MINUTE_MS + CHANGE_MS)
+          await world.expect([world.hasAtMost(count)])
         },
       }),
       scene('lost rules come back', PROXIER, {

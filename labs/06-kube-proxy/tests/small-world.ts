@@ -3,6 +3,7 @@
  * and looks where they end.
  */
 
+import { rulesOfUser } from '#apiserver/given/bootstrap/roles.ts'
 import type { EndpointPort, EndpointSlice, Service, ServicePort } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -12,7 +13,7 @@ import { KERNEL_CHAINS } from '#proxy/given/iptables-checks.ts'
 import { restoreInto } from '#proxy/given/iptables-restore.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Iptables } from '#proxy/given/small/iptables.ts'
-import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
+import { simulatedIptables, tablesOf } from '#proxy/given/small/simulated-iptables.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding, inFull } from '#simulation/judge/finding.ts'
 import type { Caller, Check, Judge } from '#simulation/judge/judge.ts'
@@ -53,6 +54,8 @@ export function notReady(address: string): Endpoint {
 export class ProxyWorld extends FakeCluster {
   /** This many of the next calls of `restore` fail. */
   failures = 0
+  /** This many of the next calls of `restore` apply their first table, and then fail. */
+  failuresAfterFirstTable = 0
   /** How many calls of `restore` have succeeded. */
   writes = 0
   readonly #kernel = new MemoryIptables()
@@ -62,6 +65,10 @@ export class ProxyWorld extends FakeCluster {
 
   constructor(judge: Judge, proxy: KubeProxy) {
     super(judge, (context, process) => judge.start(proxy, context, this.#iptablesOf(process)))
+    this.server.permissions = {
+      rules: rulesOfUser('system:kube-proxy'),
+      advice: 'A proxy only lists and watches Services and EndpointSlices.',
+    }
     this.#kernel.rules = FIRST_RULES
     judge.describeMoment = (finding) => [
       ...this.describeMoment(finding, [resources.services, resources.endpointSlices]),
@@ -168,6 +175,14 @@ export class ProxyWorld extends FakeCluster {
     }
   }
 
+  /** @param count how many rules the kernel has had for the same Service */
+  hasAtMost(count: number): Check {
+    return () => {
+      if (this.ruleCount <= count) return undefined
+      return `The kernel has ${this.ruleCount} rules. For the same Service, it had ${count}.`
+    }
+  }
+
   /** Writes into the timeline where a pod's connections to this address end now. */
   noteEnds(connection: Connection): void {
     const address = `${connection.destination}:${connection.port ?? 80}`
@@ -238,6 +253,10 @@ export class ProxyWorld extends FakeCluster {
     this.#lastRestore = { text, atMs: this.judge.nowMs }
     try {
       if (this.failures-- > 0) throw new Error('Another program holds the lock of iptables.')
+      if (this.failuresAfterFirstTable-- > 0) {
+        await this.#iptables.restore(tablesOf(text)[0] ?? '')
+        throw new Error('It has applied the first table. Then another program took the lock of iptables.')
+      }
       await this.#iptables.restore(text)
     } catch (error) {
       this.#refusal = describeError(error)

@@ -89,7 +89,7 @@ export function serviceScenes(scene: DefineScene): Scene[] {
         world.start()
         await judge.run(1_000)
         for (const [name, selector] of Object.entries({ database: undefined, archive: {} })) {
-          world.addService(name, { selector })
+          world.withoutDefaults(() => world.addService(name, { selector }))
           await judge.run(3_000)
           const [slice] = world.list<EndpointSlice>(resources.endpointSlices)
           if (!slice) continue

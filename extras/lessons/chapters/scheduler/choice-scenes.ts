@@ -75,7 +75,7 @@ export function choiceScenes(scene: DefineScene): Scene[] {
         world.addNode('node-1', {}, { status: { conditions } })
         world.create(resources.nodes, 'node-2', {})
         world.create(resources.nodes, 'node-3', { status: {} })
-        world.addNode('node-4', {}, { status: { conditions: [] } })
+        world.addNode('node-4', {}, { status: { conditions: [{ type: 'MemoryPressure', status: 'False' }] } })
         world.addPod('web')
         world.start()
         await judge.run(3_000)

@@ -43,7 +43,8 @@ export class LessonWorld extends SchedulerWorld {
 
   liftCordon(node: string): void {
     this.judge.note(`somebody lifts the cordon of ${node}`)
-    this.change<Node>(resources.nodes, node, ({ spec }) => Object.assign(spec!, { unschedulable: false }))
+    const lift = ({ spec }: Node) => Object.assign(spec!, { unschedulable: false })
+    this.withoutDefaults(() => this.change<Node>(resources.nodes, node, lift))
   }
 
   finishPod(name: string): void {

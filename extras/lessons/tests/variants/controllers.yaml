@@ -50,16 +50,16 @@ status:
     edits:
       - ["replicas: own.length", "replicas: wanted"]
       - ["await createPod(set)", "await createPod(set).catch(() => {})"]
-    fails: The status of broke/web has replicas 1
+    fails: 'readyReplicas: Invalid value: 2: cannot be greater than status.replicas'
   - wrong: counts pods that have failed
     edits: [["replicas: own.length", "replicas: pods().filter((pod) => controllerOf(pod)?.uid === uid && !pod.metadata.deletionTimestamp).length"]]
-    fails: The status of web has replicas 3 and readyReplicas 2
+    fails: 'readyReplicas: Invalid value: 2: cannot be greater than status.replicas'
   - wrong: counts the ready pods of all ReplicaSets
     edits: [["own.filter(isReady)", "pods().filter(isActive).filter(isReady)"]]
-    fails: The status of shop has replicas 1 and readyReplicas 3
+    fails: 'readyReplicas: Invalid value: 4: cannot be greater than status.replicas'
   - wrong: compares the wrong way round
     edits: [["hasFields(set.status, status)", "hasFields(status, set.status)"]]
-    fails: The status of shop has replicas 1 and readyReplicas 0
+    fails: The status of web has replicas 3 and readyReplicas 0
   - wrong: writes the status of only the first ReplicaSet
     edits: [["hasFields(set.status, status)", "set.metadata.uid !== replicaSets()[0].metadata.uid || hasFields(set.status, status)"]]
     fails: The status of web has replicas 0 and readyReplicas 0
@@ -116,10 +116,10 @@ selector:
     edits: [[" && pod.status?.podIP", ""]]
   - wrong: takes a node for an address
     edits: [["&& pod.status?.podIP", "&& pod.spec?.nodeName"]]
-    fails: The slice default/web has an endpoint without an address
+    fails: 'addresses\[0\]: Invalid value: "": must be a valid IP'
   - wrong: takes the phase Running for an address
     edits: [["&& pod.status?.podIP", "&& pod.status?.phase === 'Running'"]]
-    fails: The slice default/web has an endpoint without an address
+    fails: 'addresses\[0\]: Invalid value: "": must be a valid IP'
 ready:
   - wrong: keeps pods that are being deleted
     edits: [[".filter(isActive)", ""]]

@@ -40,7 +40,7 @@ no-gap:
     fails: That leaves 3 ready pods, and the Deployment wants 5
   - wrong: shares the number with only the old ReplicaSet before, and not with all
     edits: [["kept += keep", "kept = keep"]]
-    fails: The old ReplicaSets keep 5 pods together, and only 3 are missing
+    fails: The old ReplicaSets keep 4 pods together, and only 3 are missing
   - right: scales the current ReplicaSet first
     edits: [["await scale(current, wanted)", ""], ["let kept = 0", "let kept = 0; await scale(current, wanted)"]]
   - { right: moves one pod at a time, design: other-deployments.ts, edits: [] }
@@ -74,13 +74,13 @@ status:
     edits: [["hasFields(deployment.status, status)", "false"]]
   - wrong: counts only one old ReplicaSet, and not all
     edits: [["replicas: own.reduce", "replicas: [current, ...old.slice(0, 1)].reduce"]]
-    fails: The status of web has replicas 3
+    fails: 'readyReplicas: Invalid value: 3: cannot be greater than status.replicas'
   - wrong: counts the ready pods of only one ReplicaSet, and not of all
     edits: [["own.reduce((sum, set) => sum + readyOf(set), 0)", "Math.max(...own.map(readyOf))"]]
     fails: The status of web has readyReplicas 2
   - wrong: reports the wanted pods as available
     edits: [["availableReplicas: ready", "availableReplicas: wanted"]]
-    fails: The status of web has availableReplicas 3
+    fails: 'availableReplicas: Invalid value: 3: cannot be greater than'
   - wrong: compares only replicas, and not all four numbers
     edits: [["hasFields(deployment.status, status)", "deployment.status?.replicas === status.replicas"]]
     fails: The status of web has readyReplicas 0

@@ -236,13 +236,13 @@ describe('if something does not happen, the verdict says what the code did inste
   })
 
   it('it writes again and again', async () => {
-    const write = "await client.delete(resources.nodes, { name: 'none' }).catch(() => {})"
+    const write = "await client.delete(resources.pods, { namespace: 'default', name: 'none' }).catch(() => {})"
     const said = await saidAbout(['1_000', '20'], ['await bind(pod, node)', write])
     expect(said).toMatch(/has called `client.delete` [\d,]{3,} times. @ if \(node\) await client.delete/)
   })
 
   it('it does other work, whose line is not to blame', async () => {
-    const heartbeat = "await client.delete(resources.nodes, { name: 'none' }).catch(() => {})"
+    const heartbeat = "await client.delete(resources.pods, { namespace: 'default', name: 'none' }).catch(() => {})"
     const said = await saidAbout(['await bind(pod, node)', heartbeat])
     expect(said).toMatch(/none of its writes has solved this.* a list of pods, with web/)
     expect(said).not.toContain('client.delete')

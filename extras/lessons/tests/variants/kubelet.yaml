@@ -68,7 +68,7 @@ status:
     fails: its condition Ready is True, and not 'False'
   - wrong: leaves the condition out, and does not say False
     edits: [["[{ type: 'Ready', status: isReady ? 'True' : 'False' }]", "isReady ? [{ type: 'Ready', status: 'True' }] : []"]]
-    fails: its condition Ready is missing, and not 'False'
+    fails: The condition Ready of the pod web is missing
   - wrong: reports the address only while the pod is ready
     edits: [["sandboxes[0]?.ip", "isReady ? sandboxes[0]?.ip : undefined"]]
     fails: The pod web has the status\.podIP undefined

@@ -70,6 +70,13 @@ const ownRoles: Readonly<Record<string, RoleFacts>> = {
 /** The rules for kubelets. No binding grants them: auth/authorize.ts decides for which objects they hold. */
 export const nodeRules: readonly PolicyRule[] = (clusterRoles['system:node']?.rules ?? []).map(ruleOf)
 
+/** What the cluster roles of a new cluster allow this user, such as "system:kube-scheduler". */
+export function rulesOfUser(name: string): PolicyRule[] {
+  return Object.values({ ...clusterRoles, ...ownRoles })
+    .filter(({ subjects }) => subjects?.includes(`User:${name}`))
+    .flatMap(({ rules }) => rules.map(ruleOf))
+}
+
 export function bootstrapObjects(): BootstrapObject[] {
   const controllerRoles = Object.entries(controllerRules).map(([name, rules]): [string, RoleFacts] => [
     `system:controller:${name}`,

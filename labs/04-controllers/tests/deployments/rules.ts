@@ -19,8 +19,6 @@ export function writeProblem(world: DeploymentsWorld, { before, after }: Change<
   if (!deployment) return undefined
   if (!after)
     return `You have deleted the ReplicaSet for ${imageOf(set)}. Its Deployment exists, and may need it again.`
-  const replicas = after.spec?.replicas
-  if (!Number.isInteger(replicas) || replicas! < 0) return `You have set spec.replicas of a ReplicaSet to ${replicas}.`
   if (before && !hasFields(after.spec?.template, before.spec?.template)) {
     return 'You have changed the template of a ReplicaSet. That replaces no pod: create a new ReplicaSet.'
   }
@@ -35,11 +33,6 @@ function creationProblem(world: DeploymentsWorld, deployment: Stored<Deployment>
   if (set.metadata.namespace !== namespace) return `Your new ReplicaSet is not in the namespace ${namespace}.`
   if (!imageOf(set) || !hasFields(set.spec?.template?.metadata?.labels, labels)) {
     return "Your new ReplicaSet lacks the labels or the spec of the Deployment's template."
-  }
-  const { matchLabels = {}, matchExpressions = [] } = set.spec?.selector ?? {}
-  const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0
-  if (isEmpty || !hasFields(set.spec?.template?.metadata?.labels, matchLabels)) {
-    return 'Your new ReplicaSet needs a spec.selector that matches the labels of its template. A cluster refuses it.'
   }
   const twins = world.setsOf(deployment).filter((other) => hasSameTemplate(other, set))
   return twins.length > 1 ? `You have created a second ReplicaSet for ${imageOf(set)}.` : undefined

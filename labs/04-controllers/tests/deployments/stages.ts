@@ -3,7 +3,7 @@ import { replicaSetFor } from '#controllers/given/small/deployment-parts.ts'
 import { referenceTo } from '#controllers/given/small/object-parts.ts'
 import type { Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { type Scene, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { RULE_OF_SIGNAL, type Scene, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
 import { BROKEN, RESTARTED_AT } from './replica-sets.ts'
 import { type DeploymentController, DeploymentsWorld } from './world.ts'
 
@@ -320,6 +320,14 @@ function lastScenes(scene: DefineScene): Scene[] {
         judge.note('the API server answers all requests again')
         world.server.refuses = () => false
         await world.rolledOut('web', 120_000)
+      },
+    }),
+    scene('it ends when its signal aborts', SOURCE_OF_SIGNAL, {
+      scenario: 'web has its 3 pods. Then your signal aborts. A minute later, a user changes the image.',
+      rule: RULE_OF_SIGNAL,
+      async play(world) {
+        await world.startWithWeb()
+        await world.expectEnd(() => world.setImage('web:2'))
       },
     }),
     scene('updates with crashes and a bad network', SOURCE, {

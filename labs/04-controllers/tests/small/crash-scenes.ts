@@ -1,7 +1,7 @@
 /** Stage 6: the controllers are killed, and many faults come together. */
 import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Scene } from '#simulation/judge/scenes.ts'
+import { RULE_OF_SIGNAL, type Scene, SOURCE_OF_SIGNAL } from '#simulation/judge/scenes.ts'
 import { isReady } from './checks.ts'
 import { EXPECTATIONS, NODES, REPLICA_SET, SLICES } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
@@ -54,6 +54,24 @@ export function crashScenes(scene: DefineScene): Scene[] {
         world.kubelets.kill('node-2')
         // After the crash, the controllers may wait for the whole silence again.
         await world.evacuated('node-2', 2 * 90_000 + REACTION_MS)
+      },
+    }),
+    scene('they end when their signal aborts', SOURCE_OF_SIGNAL, {
+      scenario:
+        'Your controllers keep the pods of a ReplicaSet in a Service. Then their signal aborts. A minute later, the ' +
+        'ReplicaSet grows, a pod stops being ready, and the node dies.',
+      rule: RULE_OF_SIGNAL,
+      async play(world) {
+        const set = world.addReplicaSet('web', 2)
+        world.addService('web')
+        world.start()
+        await world.rightPods()
+        await world.rightSlices()
+        await world.expectEnd(() => {
+          world.scale('web', 3)
+          world.setStatus(objectKey(world.podsOf(set)[0]!), 'Running', 'False')
+          world.kubelets.kill('node-1')
+        })
       },
     }),
     scene('crashes, lags and a bad network', EXPECTATIONS, {

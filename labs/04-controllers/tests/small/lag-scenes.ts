@@ -38,6 +38,7 @@ export function lagScenes(scene: DefineScene): Scene[] {
         world.lag(resources.replicaSets, 10_000)
         world.addPod('web-1', 'web', world.addReplicaSet('web', 1))
         await judge.run(20_000)
+        await world.rightStatus('web')
       },
     }),
     scene('a new pod with an old name is not deleted', GARBAGE, {

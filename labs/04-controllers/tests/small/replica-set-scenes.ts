@@ -138,7 +138,9 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         'owner reference.',
       async play(world, judge) {
         world.addPod('agent', 'agent', world.get<Node>(resources.nodes, 'node-1'))
+        world.addReplicaSet('web', 1)
         world.start()
+        await world.rightPods()
         await judge.run(REACTION_MS)
       },
     }),

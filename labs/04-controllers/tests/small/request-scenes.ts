@@ -93,6 +93,7 @@ export function requestScenes(scene: DefineScene): Scene[] {
         judge.note('the API server answers all requests again')
         world.server.refuses = () => false
         await judge.run(10_000)
+        await world.rightStatus('web')
       },
     }),
     scene('a creation without an answer may or may not have happened', EXPECTATIONS, {

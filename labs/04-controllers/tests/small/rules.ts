@@ -1,6 +1,6 @@
 /** What controllers must never do, in any scene. Each function judges one write, and says what is wrong with it. */
 import { hasFields } from '#kit/api/has-fields.ts'
-import type { EndpointSlice, Node, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type { Node, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Change } from '#simulation/judge/fake-cluster.ts'
@@ -27,11 +27,6 @@ export function nodeProblem(world: ControllersWorld, { before, after }: Change<N
   return mayBeDead(world, name) ? undefined : `You have given up ${name}, but ${describeSilence(world, name)}.`
 }
 
-export function sliceProblem({ after }: Change<EndpointSlice>): string | undefined {
-  if (!after?.endpoints?.some(({ addresses }) => !addresses?.[0])) return undefined
-  return `The slice ${objectKey(after)} has an endpoint without an address. A real API server refuses the whole slice.`
-}
-
 function creationProblem(world: ControllersWorld, pod: Stored<Pod>): string | undefined {
   const created = `You have created the pod ${objectKey(pod)}`
   const owner = controllerOf(pod)
@@ -43,7 +38,10 @@ function creationProblem(world: ControllersWorld, pod: Stored<Pod>): string | un
   const reference = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: set.metadata.name }
   if (!hasFields(owner, reference)) return `${created}, but its owner reference lacks ${JSON.stringify(reference)}.`
   if (pod.metadata.namespace !== set.metadata.namespace) return `${created} for ${key}, in another namespace.`
-  if (!hasFields(pod, set.spec!.template)) return `${created}, but it lacks the labels or the spec of the template.`
+  const { metadata, spec } = set.spec!.template!
+  if (!hasFields(pod, { metadata: { labels: metadata?.labels }, spec })) {
+    return `${created}, but it lacks the labels or the spec of the template.`
+  }
   const count = world.podsOf(set).length
   const wanted = set.spec!.replicas!
   return count > wanted ? `${created}. Now ${key} has ${count} active pods, and wants ${wanted}.` : undefined

@@ -166,10 +166,13 @@ export function sliceScenes(scene: DefineScene): Scene[] {
         const ownerReferences = [referenceTo(world.get<Node>(resources.nodes, 'node-1')!)]
         const slice = { metadata: { ownerReferences }, addressType: 'IPv4', endpoints: [] }
         world.create<EndpointSlice>(resources.endpointSlices, 'foreign', slice)
+        world.addService('web')
+        world.addPod('a')
         world.start()
         const problem = 'You have deleted the slice foreign. Its owner is the Node node-1, which exists.'
         judge.always(() => (world.get(resources.endpointSlices, 'foreign') ? undefined : problem))
         await judge.run(REACTION_MS)
+        await world.rightSlices()
       },
     }),
     scene('at rest, nothing is written', SLICES, {

@@ -1,4 +1,4 @@
-/** The scenes of step 4.18. In all of them, every write of a pod, slice or node is checked at once: see `rules.ts`. */
+/** The scenes of step 4.18. In all of them, every write of a pod or node is checked at once: see `rules.ts`. */
 import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
 import { crashScenes } from './crash-scenes.ts'
 import { lagScenes } from './lag-scenes.ts'

@@ -1,6 +1,6 @@
 /** The world of the small controllers: nodes with their kubelets, and a user who creates ReplicaSets and Services. */
 
-import type { EndpointSlice, Node, Pod, ReplicaSet, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
+import type { Node, Pod, ReplicaSet, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -10,7 +10,7 @@ import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { isActive, whyNotEvacuated, whyWrongPods, whyWrongSlices, whyWrongStatus } from './checks.ts'
 import { Kubelets } from './kubelets.ts'
-import { nodeProblem, podProblem, sliceProblem } from './rules.ts'
+import { nodeProblem, podProblem } from './rules.ts'
 
 export type Controllers = (context: Context) => Promise<void>
 export type DefineScene = ReturnType<typeof scenesIn<ControllersWorld>>
@@ -41,7 +41,6 @@ export class ControllersWorld extends FakeCluster {
     this.addNode('node-1')
     this.#checkWrites<Pod>(resources.pods, (change) => podProblem(this, change))
     this.#checkWrites<Node>(resources.nodes, (change) => nodeProblem(this, change))
-    this.#checkWrites<EndpointSlice>(resources.endpointSlices, sliceProblem)
   }
 
   /** The node sends heartbeats. Its clock is wrong by `clockErrorMs`. */

@@ -109,6 +109,8 @@ export function exitScenes(scene: DefineScene): Scene[] {
       async play(world, judge) {
         const pod = world.addPod('web', ['crashing'])
         world.start()
+        const hasRun = () => world.runsOf(pod.metadata.uid).length > 0
+        await judge.eventually(() => (hasRun() ? undefined : 'The container has never been started.'), REACTION_MS)
         judge.always(() => {
           if (pauseSoFarMs(world, pod) <= MAX_PAUSE_MS + REACTION_MS) return undefined
           return 'The container exited more than five minutes ago, and has not been started again.'

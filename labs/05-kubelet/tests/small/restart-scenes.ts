@@ -3,7 +3,7 @@
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { about } from '#simulation/judge/finding.ts'
-import type { Scene } from '#simulation/judge/scenes.ts'
+import { RULE_OF_SIGNAL, type Scene, SOURCE_OF_SIGNAL } from '#simulation/judge/scenes.ts'
 import { whyNotUnready, whyWrongContainerStatuses } from './checks.ts'
 import { CLEANUP, LIFECYCLE, NODES, SYNC } from './sources.ts'
 import { DEFAULT_GRACE_MS, type DefineScene, EARLY_RESTART_MS, REACTION_MS } from './world.ts'
@@ -22,6 +22,22 @@ export function restartScenes(scene: DefineScene): Scene[] {
         world.server.listDelayMs.set(resources.pods, 5_000)
         world.crash()
         await judge.run(20_000)
+        await world.running([pod])
+      },
+    }),
+    scene('it ends when its signal aborts, and its containers run on', SOURCE_OF_SIGNAL, {
+      scenario: 'Two pods run. Then your signal aborts. A minute later, a container exits, and a new pod is created.',
+      rule: RULE_OF_SIGNAL,
+      async play(world) {
+        const pod = world.addPod('web')
+        const other = world.addPod('db')
+        world.start()
+        await world.running([pod, other])
+        await world.registered()
+        await world.expectEnd(() => {
+          world.exit(other, 1)
+          world.addPod('late')
+        })
         await world.running([pod])
       },
     }),

@@ -7,7 +7,9 @@
  * - `stubborn` ignores SIGTERM.
  * - All others run until they are stopped, and need 3 seconds after SIGTERM.
  */
+
 import type { Container } from '#kit/api/objects.ts'
+import { deepFreeze } from '#kit/deep-freeze.ts'
 import type { Runtime, RuntimeContainer, Sandbox } from '#kubelet/given/small/machine.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Process } from '#simulation/process.ts'
@@ -136,7 +138,8 @@ export class SceneRuntime {
             .map(({ podName, containers, ...sandbox }) => ({
               ...sandbox,
               containers: containers.map(({ image, spec, startedAtMs, ...rest }) => rest),
-            })),
+            }))
+            .map(deepFreeze),
         ),
       runSandbox: ({ metadata: { name: podName, uid: podUid } }) =>
         call(`runSandbox for the pod ${podName}`, 200, () => {

@@ -22,13 +22,15 @@ export function workerScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a pod is Pending until all its containers exist', LIFECYCLE, {
-      scenario: 'A pod has two containers. The image of the second one cannot be pulled.',
+      scenario: 'A pod has two containers. The image of the second one cannot be pulled. Another pod has no fault.',
       rule: 'A pod is Pending, and not Ready, while one of its containers has never been created. Nor is that container ready.',
       async play(world, judge) {
         const pod = world.addPod('web', ['demo', 'missing'])
+        const other = world.addPod('db')
         world.start()
         judge.always(() => whyNotUnready(world, pod, 'Pending') ?? whyReadyTooEarly(world, pod))
         await judge.run(REACTION_MS)
+        await world.running([other])
       },
     }),
     scene('a call of the runtime that fails is made again', WORKERS, {

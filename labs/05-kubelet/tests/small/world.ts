@@ -1,5 +1,6 @@
 /** The world of the small kubelet: a machine with a container runtime, and pods that are bound to its node. */
 
+import { nodeRules } from '#apiserver/given/bootstrap/roles.ts'
 import { type Lease, type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -44,6 +45,10 @@ export class KubeletWorld extends FakeCluster {
       judge.start(kubelet, context, { ...this.machine, runtime: this.runtime.seenBy(process) }),
     )
     judge.describeMoment = (finding) => this.describeMoment(finding, [resources.pods, resources.nodes])
+    this.server.permissions = {
+      rules: nodeRules,
+      advice: 'A kubelet reads its Lease with get. Of a pod, it writes only the status.',
+    }
     const report = (problem: Finding | undefined) => problem && judge.report(problem)
     this.runtime = new SceneRuntime(this, {
       runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),

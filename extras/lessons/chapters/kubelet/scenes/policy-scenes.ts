@@ -71,7 +71,7 @@ export function policyScenes(scene: DefineScene): Scene[] {
       scenario: 'The spec of a pod has no restartPolicy. Its container exits with the code 0.',
       rule: 'The default is Always.',
       async play(world) {
-        const pod = world.addPod('web', ['demo'], { restartPolicy: undefined })
+        const pod = world.withoutDefaults(() => world.addPod('web', ['demo'], { restartPolicy: undefined }))
         await startWith(world, pod)
         world.exit(pod, 0)
         await world.runningAgain(pod)

@@ -53,9 +53,11 @@ export function routeScenes(scene: DefineScene): Scene[] {
       async play(world) {
         const empty = { metadata: { labels: { [SERVICE_NAME]: 'web' } }, addressType: 'IPv4' }
         world.addService('web', WEB.destination)
-        world.create(resources.endpointSlices, 'web-1', empty)
-        world.create(resources.endpointSlices, 'web-2', { ...empty, ports: [port('', 9_090)] })
-        world.create(resources.endpointSlices, 'web-3', { ...empty, endpoints: [{ addresses: [B] }] })
+        world.withoutDefaults(() => {
+          world.create(resources.endpointSlices, 'web-1', empty)
+          world.create(resources.endpointSlices, 'web-2', { ...empty, ports: [port('', 9_090)] })
+          world.create(resources.endpointSlices, 'web-3', { ...empty, endpoints: [{ addresses: [B] }] })
+        })
         world.setSlice('web-4', [{ addresses: [A, '10.244.1.3'] }], [port('', 9_090)])
         world.start()
         await expectPods(world, WEB, [`${A}:9090`], 1)
@@ -106,7 +108,8 @@ export function routeScenes(scene: DefineScene): Scene[] {
       scenario: 'A Service has the UDP port 53, and the port 5353 without a protocol. Its pod has both at 8053.',
       rule: 'Write rules for each port, with its own protocol. The default is TCP.',
       async play(world) {
-        world.addService('dns', WEB.destination, [port('udp', 53, 'UDP'), { name: 'tcp', port: 5_353 }])
+        const ports = [port('udp', 53, 'UDP'), { name: 'tcp', port: 5_353 }]
+        world.withoutDefaults(() => world.addService('dns', WEB.destination, ports))
         world.setSlice('dns-1', [A], [port('udp', 8_053, 'UDP'), port('tcp', 8_053)])
         world.start()
         await expectPods(world, { ...WEB, protocol: 'udp', port: 53 }, [`${A}:8053`], 1)

@@ -118,7 +118,7 @@ export function writeScenes(scene: DefineScene): Scene[] {
         world.addService('bad-slice', '10.96.0.24')
         world.setSlice('bad-slice-1', [B])
         world.setSlice('bad-slice-2', [C], [port('', 80_800)])
-        world.addService('web', WEB.destination, [{ port: 80 }])
+        world.withoutDefaults(() => world.addService('web', WEB.destination, [{ port: 80 }]))
         world.setSlice('web-1', [A])
         world.start()
         await expectPods(world, WEB, [`${A}:8080`], 1)

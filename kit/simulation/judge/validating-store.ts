@@ -1,0 +1,67 @@
+/**
+ * The store of a fake cluster. It decodes, defaults and validates objects with the code of the big API server, so a
+ * component gets the same objects and the same refusals in its tests as in a cluster.
+ *
+ * A scene's own writes are decoded and defaulted, too. But they are never refused, and may change any field, because
+ * the scene stands for all other components, and for users of the small API server, which validates less.
+ *
+ * Left out: what admission adds to a pod, such as tolerations, and `managedFields`. The small cluster has neither.
+ */
+import { decodeObject } from '#apiserver/given/encoding/decode-object.ts'
+import { invalid } from '#apiserver/given/errors.ts'
+import { applyDefaults } from '#apiserver/given/kinds/defaults.ts'
+import { SMALL_KINDS } from '#apiserver/given/small/kinds.ts'
+import { statusStrategy } from '#apiserver/given/subresources/strategies.ts'
+import { decodeBody } from '#apiserver/given/verbs/decode-body.ts'
+import { creationErrors, mainStrategy, updateErrors } from '#apiserver/given/verbs/strategy.ts'
+import { updatedMetadata } from '#apiserver/metadata.ts'
+import type { ApiObject } from '#kit/api/objects.ts'
+import type { FieldError } from '#kit/contracts/apiserver.ts'
+import type { KindRow } from '#kit/contracts/kinds.ts'
+import { type SimObject, SimStore, storeName } from '#simulators/api-server/store.ts'
+
+const ROWS = new Map(SMALL_KINDS.map((row) => [storeName(row.resource), row]))
+
+export class ValidatingStore extends SimStore {
+  /** True while the store changes for the learner's code. */
+  isServing = false
+  /** While this is true, a scene's objects are stored as it writes them. */
+  skipsDefaults = false
+
+  override update(resource: string, namespace: string | undefined, name: string, next: ApiObject, part: string) {
+    if (this.skipsDefaults) return super.update(resource, namespace, name, next, part)
+    const row = this.traitsOf(resource)
+    const old = this.get(resource, namespace, name)
+    const strategy = part === 'status' ? statusStrategy(row) : mainStrategy(row)
+    const draft = strategy.prepare(this.#decode(row, next), structuredClone(old))
+    applyDefaults(row, draft, old)
+    draft.metadata = updatedMetadata(draft, old, row)
+    if (this.isServing) refuseIfInvalid(row, draft, updateErrors(row, strategy, draft, old))
+    return super.update(resource, namespace, name, draft, part)
+  }
+
+  protected override prepareNew(resource: string, object: SimObject): SimObject {
+    if (this.skipsDefaults) return super.prepareNew(resource, object)
+    const row = this.traitsOf(resource)
+    const draft = this.#decode(row, object)
+    const { status } = draft
+    applyDefaults(row, draft)
+    row.prepareForCreate?.(draft)
+    if (this.isServing) refuseIfInvalid(row, draft, creationErrors(row, draft))
+    else if (status) draft.status = { ...Object(draft.status), ...status }
+    return draft as SimObject
+  }
+
+  protected override traitsOf(resource: string): KindRow {
+    return ROWS.get(resource)!
+  }
+
+  #decode({ resource }: KindRow, object: ApiObject): ApiObject {
+    if (!this.isServing) return decodeObject(resource, object).object
+    return decodeBody({ decode: decodeObject }, resource, object, { dryRun: false, fieldValidation: 'Ignore' }).draft
+  }
+}
+
+function refuseIfInvalid(row: KindRow, draft: ApiObject, errors: readonly FieldError[]): void {
+  if (errors.length > 0) throw invalid(row.resource, draft.metadata?.name ?? '', errors)
+}
