@@ -1791,6 +1791,167 @@
   file: small-etcd.ts
   find: writes.set(id, undefined)
   replace: "writes.set(id, undefined)\n    clock.setTimer(1_000, () => writes.has(id) && raft.propose(JSON.stringify(command)))"
+- step: "1.14"
+  name: same-value-no-change
+  mistake: Confirms a write of the same value without a new revision, so a second write with that revision succeeds.
+  caughtBy: each write that has succeeded
+  file: small-etcd.ts
+  find: "    const revision = history.length + 1"
+  replace: "    if (old && old.value === value) return { succeeded: true, revision: old.modRevision }\n    const revision = history.length + 1"
+- step: "1.14"
+  name: same-value-no-event
+  mistake: Tells no watch of a write that keeps the value.
+  caughtBy: each write that has succeeded
+  file: small-etcd.ts
+  find: "history.push(change)\n    for (const watcher of watchers) watcher(change)"
+  replace: "history.push(change)\n if (change.previous !== value) for (const watcher of watchers) watcher(change)"
+- step: "1.14"
+  name: encodes-with-btoa
+  mistake: Encodes its commands with btoa, which refuses most characters.
+  caughtBy: any string as a key
+  file: small-etcd.ts
+  find: "raft.propose(JSON.stringify(command))"
+  replace: "raft.propose(btoa(JSON.stringify(command)))"
+  prepare:
+    - find: "JSON.parse(data)"
+      replace: "JSON.parse(atob(data))"
+- step: "1.14"
+  name: prefix-regexp
+  mistake: Takes the prefix of a list for a regular expression.
+  caughtBy: plain beginning of a key
+  file: small-etcd.ts
+  find: "key.startsWith(prefix))\n    return"
+  replace: "new RegExp('^' + prefix).test(key))\n    return"
+- step: "1.14"
+  name: watch-prefix-regexp
+  mistake: Takes the prefix of a watch for a regular expression.
+  caughtBy: each key that begins with the prefix
+  file: small-etcd.ts
+  find: "change.key.startsWith(prefix)"
+  replace: "new RegExp('^' + prefix).test(change.key)"
+- step: "1.14"
+  name: list-prefix-is-folder
+  mistake: Takes the prefix of a list for a folder.
+  caughtBy: plain beginning of a key
+  file: small-etcd.ts
+  find: "key.startsWith(prefix))\n    return"
+  replace: "key === prefix || key.startsWith(prefix.endsWith('/') ? prefix : prefix + '/'))\n    return"
+- step: "1.14"
+  name: list-stops-at-the-exact-key
+  mistake: Lists only one key if that key is the prefix.
+  caughtBy: plain beginning of a key
+  file: small-etcd.ts
+  find: "const items = [...keys.values()]"
+  replace: "const items = keys.has(prefix) ? [keys.get(prefix)] : [...keys.values()]"
+- step: "1.14"
+  name: watch-prefix-is-folder
+  mistake: Takes the prefix of a watch for a folder.
+  caughtBy: each key that begins with the prefix
+  file: small-etcd.ts
+  find: "change.key.startsWith(prefix)"
+  replace: "(change.key === prefix || change.key.startsWith(prefix.endsWith('/') ? prefix : prefix + '/'))"
+- step: "1.14"
+  name: list-only-children
+  mistake: Lists no key that has another slash after the prefix.
+  caughtBy: plain beginning of a key
+  file: small-etcd.ts
+  find: "key.startsWith(prefix))\n    return"
+  replace: "key.startsWith(prefix) && !key.slice(prefix.length + 1).includes('/'))\n    return"
+- step: "1.14"
+  name: watch-only-children
+  mistake: Reports no key that has another slash after the prefix.
+  caughtBy: each key that begins with the prefix
+  file: small-etcd.ts
+  find: "change.key.startsWith(prefix)"
+  replace: "change.key.startsWith(prefix) && !change.key.slice(prefix.length + 1).includes('/')"
+- step: "1.14"
+  name: list-first-1000
+  mistake: Lists at most 1,000 keys.
+  caughtBy: a change from long ago
+  file: small-etcd.ts
+  find: "return { revision: history.length, items }"
+  replace: "return { revision: history.length, items: items.slice(0, 1000) }"
+- step: "1.14"
+  name: list-revision-of-prefix
+  mistake: Gives a list the revision of the last change below its prefix.
+  caughtBy: revision of the whole store
+  file: small-etcd.ts
+  find: "revision: history.length, items"
+  replace: "revision: history.findLast((c) => c.key.startsWith(prefix))?.revision ?? 0, items"
+- step: "1.14"
+  name: previous-after-delete
+  mistake: Reports the value from before the deletion when a key is created again.
+  caughtBy: each write that has succeeded
+  file: small-etcd.ts
+  find: "previous: old?.value }"
+  replace: "previous: history.findLast((c) => c.key === key && c.value !== undefined)?.value }"
+- step: "1.14"
+  name: silent-replay
+  mistake: Tells no watch of the changes that it applies again after a restart.
+  caughtBy: right after a restart
+  file: small-etcd.ts
+  find: "for (const watcher of watchers) watcher(change)"
+  replace: "if (appliedIndex > recovered) for (const watcher of watchers) watcher(change)"
+  prepare:
+    - find: "  let appliedIndex = 0"
+      replace: "  let appliedIndex = 0\n const recovered = raft.status().commitIndex"
+- step: "1.14"
+  name: watch-subscribes-later
+  mistake: Reports the past at once, but subscribes to new changes a moment later.
+  caughtBy: in which a watch begins
+  file: small-etcd.ts
+  find: "    watchers.add(watcher)"
+  replace: "    clock.setTimer(0, () => watchers.add(watcher))"
+- step: "1.14"
+  name: watch-ends-at-new-leader
+  mistake: Forgets its watches when there is a new leader.
+  caughtBy: right after a restart
+  file: small-etcd.ts
+  find: "appliedIndex = index"
+  replace: "appliedIndex = index\n    if (data === '' && history.length > 0) watchers.clear()"
+- step: "1.14"
+  name: number-as-read-id
+  mistake: Passes a number to readIndex. A whole Raft answers with a string.
+  caughtBy: lists what was written
+  file: small-etcd.ts
+  find: "  async function list(prefix: string) {\n    const id = uniqueId()"
+  replace: "  async function list(prefix: string) {\n    const id = parseInt(uniqueId().slice(0, 8), 16)"
+- step: "1.14"
+  name: object-as-data
+  mistake: Proposes an object instead of a string.
+  caughtBy: lists what was written
+  file: small-etcd.ts
+  find: "raft.propose(JSON.stringify(command))"
+  replace: "raft.propose(command)"
+  prepare:
+    - find: "JSON.parse(data)"
+      replace: "data"
+- step: "1.14"
+  name: refuses-existing-early
+  mistake: Refuses to create a key that is in its own copy, which may be old.
+  caughtBy: because of its own copy
+  file: small-etcd.ts
+  find: "    writes.set(id, undefined)"
+  replace: "    if (modRevision === 0 && keys.has(key)) return { succeeded: false }\n    writes.set(id, undefined)"
+- step: "1.14"
+  name: skips-own-timed-out
+  mistake: Does not apply a write of its own that has run out of time.
+  caughtBy: after a request has ended
+  file: small-etcd.ts
+  find: "const outcome = execute(command)"
+  replace: "if (gaveUp.has(command.id)) return\n const outcome = execute(command)"
+  prepare:
+    - find: "      writes.delete(id)"
+      replace: "      if (!writes.get(id)) gaveUp.add(id)\n writes.delete(id)"
+    - find: "  let appliedIndex = 0"
+      replace: "  let appliedIndex = 0; const gaveUp = new Set()"
+- step: "1.14"
+  name: late-read-throws
+  mistake: Throws if Raft answers a list that has run out of time.
+  caughtBy: after a request has ended
+  file: small-etcd.ts
+  find: "if (reads.has(context)) reads.set(context, index)"
+  replace: "if (!reads.has(context)) throw new TypeError('x'); reads.set(context, index)"
 - step: "1.1"
   name: forgets-its-vote-after-a-refusal
   mistake: Forgets its vote when it refuses a candidate whose log is behind.

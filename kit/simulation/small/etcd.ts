@@ -4,6 +4,7 @@
 import { connectToMembers, type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
+import { frozenCopy } from '#kit/frozen-copy.ts'
 import { MemoryStore } from '#simulators/small-store.ts'
 import type { EventLoop } from '../event-loop.ts'
 import { REGISTRY, type Recorder } from '../journal.ts'
@@ -77,7 +78,8 @@ export class SmallEtcd {
       return client.receive(
         new Promise<T>((resolve, reject) => {
           const withdraw = member.process.onEnd(() => reject(new Error(`the connection to ${name} was lost`)))
-          const answer = async () => question(member.store)
+          // As on a socket, the answer is copied at once. The member may change its objects afterwards.
+          const answer = async () => frozenCopy(await question(member.store))
           member.process.plan(0, undefined, () => void answer().then(resolve, reject).finally(withdraw))
         }),
       )
@@ -93,7 +95,7 @@ export class SmallEtcd {
         }
         const underWay: Change[] = []
         const stop = member.store.watch(prefix, revision, (change) => {
-          underWay.push(change)
+          underWay.push(frozenCopy(change))
           client.plan(0, undefined, () => onChange(underWay.shift()!))
         })
         const close = () => {

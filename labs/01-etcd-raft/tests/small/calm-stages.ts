@@ -4,6 +4,11 @@ import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, expectRefusal, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
 
+/** Like the key that an API server asks for. As a regular expression, it would match `KEY_WITHOUT_PREFIX`, too. */
+const PREFIX = '/pods/web.1'
+const KEYS_WITH_PREFIX = [PREFIX, '/pods/web.10', '/pods/web.1/logs/today']
+const KEY_WITHOUT_PREFIX = '/pods/web-1'
+
 export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
   'A leader': [
     {
@@ -111,12 +116,12 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'takes any string as a key or a value',
       scenario:
-        'A client writes a key and a value with spaces, colons, quotes and a line break. ' +
+        'A client writes a key and a value with spaces, colons, quotes, a line break and a euro sign. ' +
         'Then it changes an empty value.',
       rule: 'Keys and values are any strings. Only undefined deletes a key: the empty string is a value.',
       source: 'etcd API, Key-Value pair',
       async play(world, { leader }) {
-        const text = 'a b:c|d,e="f"\ng'
+        const text = 'a b:c|d,e="f"\ng€'
         const odd = await world.write(leader, `/${text}`, 0, text)
         const empty = await world.write(leader, '/empty', 0, '')
         await expectList(world, leader, '/empty', [item('/empty', '', empty)])
@@ -126,8 +131,20 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'takes a prefix as the plain beginning of a key',
+      scenario: 'A client lists with a whole key as the prefix, as an API server does. Other keys begin with that key.',
+      rule: 'A list has all keys that begin with its prefix. A slash or a dot is a character like any other.',
+      source: 'etcd API, Key ranges',
+      async play(world, { leader }) {
+        await world.write(leader, KEY_WITHOUT_PREFIX, 0, 'new')
+        const items = []
+        for (const key of KEYS_WITH_PREFIX) items.push(item(key, 'new', await world.write(leader, key, 0, 'new')))
+        await expectList(world, leader, PREFIX, items)
+      },
+    },
+    {
       title: 'gives a list the revision of the whole store',
-      scenario: 'A client creates two keys, deletes the second one, and lists.',
+      scenario: 'A client creates two keys, and deletes the second one. It lists all keys, and then only the first.',
       rule:
         'A deletion is a change, and has a revision. ' +
         'A list has all changes up to its own revision, and no later one.',
@@ -141,6 +158,8 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         if (listed < deleted) {
           world.judge.fail(`The list has the revision ${listed}, but it shows the deletion of revision ${deleted}.`)
         }
+        const ofFirst = await expectList(world, leader, '/a', [item('/a', 'kept', kept)])
+        if (ofFirst < deleted) world.judge.fail(`The list of /a has the revision ${ofFirst}, and the store ${deleted}.`)
       },
     },
   ],
@@ -230,6 +249,42 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'reports each key that begins with the prefix',
+      scenario: 'A client watches with a whole key as the prefix. That key is created, and others that begin with it.',
+      rule: 'A watch gets all keys that begin with its prefix. A slash or a dot is a character like any other.',
+      source: 'etcd API, Key ranges',
+      async play(world, { leader }) {
+        const watch = world.watch(leader, PREFIX, 0)
+        await world.write(leader, KEY_WITHOUT_PREFIX, 0, 'new')
+        const changes = []
+        for (const key of KEYS_WITH_PREFIX) {
+          changes.push({ revision: await world.write(leader, key, 0, 'new'), key, value: 'new' })
+        }
+        await expectChanges(world, watch, changes)
+      },
+    },
+    {
+      title: 'reports each write that has succeeded',
+      scenario: 'A client creates a key, writes the same value again, deletes the key, and creates it again.',
+      rule:
+        'A write that succeeds uses up its revision, so it is a change, even with the same value. ' +
+        'A key that is created again has no previous value.',
+      source: 'etcd API guarantees, Revision',
+      async play(world, { leader }) {
+        const key = '/a'
+        const watch = world.watch(leader, '/', 0)
+        const created = await world.write(leader, key, 0, 'same')
+        const rewritten = await world.write(leader, key, created, 'same')
+        await expectRefusal(world, 'another write with this revision has succeeded', leader, key, created, 'other')
+        await expectChanges(world, watch, [
+          { revision: created, key, value: 'same' },
+          { revision: rewritten, key, previous: 'same', value: 'same' },
+          { revision: await world.write(leader, key, rewritten, undefined), key, previous: 'same' },
+          { revision: await world.write(leader, key, 0, 'new'), key, value: 'new' },
+        ])
+      },
+    },
+    {
       title: 'reports a change to every watch of its prefix',
       scenario: 'Two clients watch the same prefix on one member. Then a key is created.',
       rule: 'Each watch gets each change. A new watch does not replace an earlier one.',
@@ -243,8 +298,12 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     },
     {
       title: 'reports a change from long ago',
-      scenario: 'A client writes a key. After 1,200 writes of other keys, a watch of that key begins at revision 0.',
-      rule: 'A watch reports every change after its revision. It cannot say that some are missing, so forget none.',
+      scenario:
+        'A client writes a key. After 1,200 writes of other keys, a watch of that key begins at revision 0. ' +
+        'Then the client lists the other keys.',
+      rule:
+        'A watch reports every change after its revision. It cannot say that some are missing, so forget none. ' +
+        'A list has all its keys, too.',
       source: 'etcd API guarantees, Reliable',
       async play(world, { leader }) {
         const revision = await world.write(leader, '/old', 0, 'first')
@@ -254,6 +313,9 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
           for (const request of requests) if (request.state !== 'answered') await world.answerTo(request)
         }
         await expectChanges(world, world.watch(leader, '/old', 0), [{ revision, key: '/old', value: 'first' }])
+        const request = world.sendList(leader, '/new/')
+        const { items } = await world.answerTo(request)
+        if (items.length !== 1_200) world.failFor(request, `has answered with ${items.length} of the 1,200 keys.`)
       },
     },
   ],
@@ -310,6 +372,23 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
           await world.answerTo(requests[at]!)
           expectItems(world, requests[at]!, expected)
         }
+      },
+    },
+    {
+      title: 'misses no change in the moment in which a watch begins',
+      scenario: 'While a write is on its way, one watch after the other begins, each from revision 0.',
+      rule: 'For a watch, each change is either past or new. No change may fall between the two.',
+      source: 'etcd API guarantees, Reliable',
+      async play(world, { leader }) {
+        const request = world.sendWrite(leader, '/a', 0, 'new')
+        const watches = []
+        for (let waitedMs = 0; waitedMs < 500 && request.state === 'waiting'; waitedMs++) {
+          watches.push(world.watch(leader, '/', 0))
+          await world.judge.run(1)
+        }
+        const revision = await world.revisionOf(request, 'nobody else writes this key')
+        for (const watch of watches.slice(-3))
+          await expectChanges(world, watch, [{ revision, key: '/a', value: 'new' }])
       },
     },
     {

@@ -58,6 +58,23 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'refuses no write because of its own copy',
+      scenario:
+        'A follower misses the deletion of one key, and the creation of another. ' +
+        'Through it, clients create the first key again, and change the second.',
+      rule: 'Only the log says whether a comparison holds. The keys of this member may be old.',
+      source: "Ongaro's thesis §6.3",
+      async play(world, { leader, follower }) {
+        const old = await world.write(follower, '/a', 0, 'old')
+        const release = holdEntriesFor(world, follower)
+        await world.write(leader, '/a', old, undefined)
+        const created = await world.write(leader, '/b', 0, 'old')
+        const requests = [world.sendWrite(follower, '/a', 0, 'new'), world.sendWrite(follower, '/b', created, 'new')]
+        release()
+        for (const request of requests) await world.revisionOf(request, 'the confirmed writes have left that revision')
+      },
+    },
+    {
       title: 'repeats nothing in a watch',
       scenario:
         'A client has seen a revision on the leader. ' +
@@ -100,6 +117,34 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'serves a watch that begins right after a restart',
+      scenario:
+        'After two writes, a follower restarts. At once, a client watches there from the first write, ' +
+        'as an API server does. Then the leader crashes, and the new leader gets a write.',
+      rule:
+        'A watch reports every change after its revision: also one that the member applies again after its restart, ' +
+        'and also under a new leader.',
+      source: 'etcd API guarantees, Resumable',
+      async play(world, { leader, follower }) {
+        const key = '/a'
+        const first = await world.write(leader, key, 0, 'one')
+        const second = await world.write(follower, key, first, 'two')
+        await world.judge.run(500)
+        world.judge.note(`${follower} crashes, and starts again`)
+        world.crash(follower)
+        world.start(follower)
+        const watch = world.watch(follower, '/', first)
+        await world.judge.run(500)
+        world.judge.note(`${leader} crashes`)
+        world.crash(leader)
+        const third = await world.write((await world.elect()).leader, key, second, 'three')
+        await expectChanges(world, watch, [
+          { revision: second, key, previous: 'one', value: 'two' },
+          { revision: third, key, previous: 'two', value: 'three' },
+        ])
+      },
+    },
+    {
       title: 'takes no entry from before its restart for its own',
       scenario:
         'A follower passes on a write, and crashes before it gets the entry. ' +
@@ -122,6 +167,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         await world.end(request)
         if (request.answer?.succeeded)
           await expectList(world, leader, '/', [item('/a', 'second', request.answer.revision)])
+        await world.write(follower, '/b', 0, 'third')
       },
     },
     {
@@ -179,12 +225,13 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
   'A leader that is cut off': [
     {
       title: 'confirms no write, and says so in time',
-      scenario: 'The leader can reach nobody. A client writes through it.',
+      scenario: 'After a first write, the leader can reach nobody. A client writes through it.',
       rule:
         'Only a committed entry may be confirmed. Raft never says that a request is lost, so each needs a deadline: ' +
         'five seconds at most.',
       source: "Ongaro's thesis §6.2",
       async play(world, { leader }) {
+        await world.write(leader, '/b', 0, 'together')
         cutOff(world, leader)
         const request = world.sendWrite(leader, '/a', 0, 'alone')
         await world.end(request)
@@ -198,6 +245,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       rule: 'If Raft accepts a request at once, it gets at least a second to answer. A real disk can be that slow.',
       source: "Ongaro's thesis §6.2",
       async play(world, { leader }) {
+        await world.write(leader, '/b', 0, 'together')
         await world.judge.run(500)
         cutOff(world, leader)
         const requests = [world.sendWrite(leader, '/a', 0, 'alone'), world.sendList(leader, '/')]
@@ -260,6 +308,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         'The request may wait, but must fail within five seconds.',
       source: "Ongaro's thesis §6.2",
       async play(world, { follower }) {
+        await world.write(follower, '/b', 0, 'together')
         await loseLeader(world, follower)
         await expectErrors(world, [world.sendWrite(follower, '/a', 0, 'alone'), world.sendList(follower, '/')], 0)
       },
@@ -272,6 +321,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       rule: 'A request has one deadline, from the moment of the call. It does not begin again when a leader is known.',
       source: "Ongaro's thesis §6.2",
       async play(world, { follower }) {
+        await world.write(follower, '/b', 0, 'together')
         await loseLeader(world, follower)
         const requests = [world.sendWrite(follower, '/a', 0, 'alone'), world.sendList(follower, '/')]
         await world.judge.run(2_500)
@@ -293,6 +343,26 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const request = world.sendList(follower, '/')
         await world.end(request)
         if (request.answer) expectItems(world, request, [item('/a', 'new', revision)])
+      },
+    },
+    {
+      title: 'goes on when Raft answers after a request has ended',
+      scenario: 'A write and a list on a follower run out of time. Then the entry and the answer to readIndex arrive.',
+      rule: 'Every member applies every committed entry, even if its client has gone. A late read is no error.',
+      source: "Ongaro's thesis §6.3",
+      async play(world, { leader, follower }) {
+        const { judge, members } = world
+        await judge.run(500)
+        const release = holdEntriesFor(world, follower)
+        const { delayOf } = members
+        members.delayOf = (message) => (message.type === 'ReadIndexResponse' ? DEADLINE_MS : delayOf(message))
+        const { id, text, changes } = world.watch(leader, '/', 0)
+        world.sendWrite(follower, '/a', 0, 'late')
+        world.sendList(follower, '/')
+        await judge.eventually(() => (changes[0] ? undefined : about(id, `${text} has not reported /a.`)), 3_000)
+        await judge.run(DEADLINE_MS + 500)
+        release()
+        await expectList(world, follower, '/', [item('/a', 'late', changes[0]!.revision)])
       },
     },
     {

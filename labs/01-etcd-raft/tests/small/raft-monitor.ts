@@ -41,6 +41,10 @@ export class RaftMonitor {
     this.logs.set(name, log)
     log.add(() => 'starts')
     const report = (message: string) => this.#judge.report(message, this.#judge.caller())
+    // This Raft hands any value back as it came. That of step 1.15 does not.
+    const expectString = (call: string, value: unknown) => {
+      if (typeof value !== 'string') report(`${name} has called ${call}(${JSON.stringify(value)}). It takes a string.`)
+    }
     const counted =
       <Args extends unknown[], Result>(call: keyof typeof NO_CALLS, run: (...args: Args) => Result) =>
       (...args: Args) => {
@@ -57,12 +61,14 @@ export class RaftMonitor {
           raft.step(message)
         }),
         propose: counted('propose', (data: string) => {
+          expectString('propose', data)
           this.proposals.push(data)
           const isTaken = raft.propose(data)
           if (isTaken) log.add(() => `proposes ${data}`)
           return isTaken
         }),
         readIndex: counted('readIndex', (id: string) => {
+          expectString('readIndex', id)
           const isTaken = raft.readIndex(id)
           if (isTaken) log.add(() => `calls readIndex("${id}")`)
           return isTaken
