@@ -1909,6 +1909,212 @@
   file: small-api-server.ts
   find: const outcome = await store.compareAndPut(keyOf(ref), 0, encode(object))
   replace: "const outcome = await store.compareAndPut(keyOf(ref), 0, encode(object)).catch(() => ({ succeeded: false as const }))"
+- step: "2.19"
+  name: ignores-the-prefix-of-nodes
+  mistake: Stores Nodes under a prefix that is made of their plural.
+  caughtBy: stores each kind
+  file: small-api-server.ts
+  find: "return prefix + name"
+  replace: "return prefix.replace('/minions/', '/nodes/') + name"
+- step: "2.19"
+  name: own-key-in-registry
+  mistake: Keeps its claims of addresses among the objects, under /registry/.
+  caughtBy: stores each kind
+  file: small-api-server.ts
+  find: "`/cluster-ips/${ip}`"
+  replace: "`/registry/cluster-ips/${ip}`"
+- step: "2.19"
+  name: create-drops-status
+  mistake: Drops the status of each new object, also that with which a kubelet registers its Node.
+  caughtBy: stores each kind
+  file: small-api-server.ts
+  find: "if (ref.kind === 'Pod') object.status = { phase: 'Pending' }"
+  replace: "object.status = ref.kind === 'Pod' ? { phase: 'Pending' } : undefined"
+- step: "2.19"
+  name: pending-merges
+  mistake: Sets a new pod's phase, and keeps the rest of the status that was sent.
+  caughtBy: begins a pod as Pending
+  file: small-api-server.ts
+  find: "object.status = { phase: 'Pending' }"
+  replace: "object.status = { ...sent.status, phase: 'Pending' }"
+- step: "2.19"
+  name: create-only-spec
+  mistake: Stores only the metadata, spec and status of a new object.
+  caughtBy: stores each kind
+  file: small-api-server.ts
+  find: "{ ...sent, metadata: { ...sent.metadata, ...identity } }"
+  replace: "{ kind: sent.kind, apiVersion: sent.apiVersion, spec: sent.spec, status: sent.status, metadata: { ...sent.metadata, ...identity } }"
+- step: "2.19"
+  name: node-gets-a-namespace
+  mistake: Puts a Node into the default namespace.
+  caughtBy: stores each kind
+  file: small-api-server.ts
+  find: "{ ...sent.metadata, ...identity }"
+  replace: "{ namespace: 'default', ...sent.metadata, ...identity }"
+- step: "2.19"
+  name: delete-needs-spec
+  mistake: Cannot delete an object that has no spec.
+  caughtBy: lists and deletes each kind
+  file: small-api-server.ts
+  find: "const seconds = options.gracePeriodSeconds ?? spec?.termin"
+  replace: "const seconds = options.gracePeriodSeconds ?? spec.termin"
+- step: "2.19"
+  name: delete-marked-at-once
+  mistake: Removes a marked pod at a second deletion with a grace period.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "if (old.metadata.deletionTimestamp) return old"
+  replace: "if (old.metadata.deletionTimestamp) return options.gracePeriodSeconds ? undefined : old"
+- step: "2.19"
+  name: second-delete-new-period
+  mistake: Marks a pod again if the second deletion names a grace period.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "if (old.metadata.deletionTimestamp) return old"
+  replace: "if (old.metadata.deletionTimestamp && !options.gracePeriodSeconds) return old"
+- step: "2.19"
+  name: only-shortens-the-grace-period
+  mistake: Lets a request only shorten the pod's grace period.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "options.gracePeriodSeconds ?? spec?.terminationGracePeriodSeconds"
+  replace: "Math.min(options.gracePeriodSeconds ?? Infinity, spec?.terminationGracePeriodSeconds)"
+- step: "2.19"
+  name: mark-drops-labels
+  mistake: Loses a pod's labels and owner when it marks the pod.
+  caughtBy: keeps the metadata of a pod
+  file: small-api-server.ts
+  find: "        ...old.metadata,\n"
+  replace: "        ...old.metadata, labels: undefined, ownerReferences: undefined,\n"
+- step: "2.19"
+  name: status-drops-mark
+  mistake: Takes the deletionTimestamp from a write of the status.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "return { ...old, status: sent.status }"
+  replace: "return { ...old, metadata: { ...old.metadata, deletionTimestamp: sent.metadata.deletionTimestamp }, status: sent.status }"
+- step: "2.19"
+  name: marked-pod-keeps-its-status
+  mistake: Ignores a new status of a marked pod.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "      const sent = applyPatch(old)\n"
+  replace: "      const sent = applyPatch(old)\nif (old.metadata.deletionTimestamp && ref.isStatus) return old\n"
+- step: "2.19"
+  name: list-hides-marked
+  mistake: Leaves marked pods out of a list.
+  caughtBy: keeps the first mark
+  file: small-api-server.ts
+  find: "objects.filter((object) => matches(object))"
+  replace: "objects.filter((object) => matches(object) && !object.metadata.deletionTimestamp)"
+- step: "2.19"
+  name: mark-is-deleted-event
+  mistake: Sends DELETED for a pod that is only marked.
+  caughtBy: through their lives
+  file: small-api-server.ts
+  find: "wasSelected ? 'MODIFIED' : 'ADDED'"
+  replace: "after.metadata.deletionTimestamp ? 'DELETED' : wasSelected ? 'MODIFIED' : 'ADDED'"
+- step: "2.19"
+  name: watch-skips-status
+  mistake: Sends no event for a new status.
+  caughtBy: through their lives
+  file: small-api-server.ts
+  find: "      const wasSelected ="
+  replace: "      if (before && after && !isSameJson(before.status, after.status)) return\n      const wasSelected ="
+- step: "2.19"
+  name: deleted-has-only-a-name
+  mistake: Sends only the name and the version of a deleted object.
+  caughtBy: through their lives
+  file: small-api-server.ts
+  find: "object: before })"
+  replace: "object: { metadata: { name: before.metadata.name, resourceVersion: before.metadata.resourceVersion } } })"
+- step: "2.19"
+  name: watch-by-name
+  mistake: Tells the objects of a watch apart by their names alone.
+  caughtBy: through their lives
+  file: small-api-server.ts
+  find: "      const wasSelected = before !== undefined && matches(before)"
+  replace: "      if (before && !known.has(before.metadata.name) && gone.has(before.metadata.name)) return\n if (after) known.add(after.metadata.name); else { known.delete(before.metadata.name); gone.add(before.metadata.name) }\n      const wasSelected = before !== undefined && matches(before)"
+  prepare:
+    - find: "const { prefix, matches } = selection"
+      replace: "const { prefix, matches } = selection; const known = new Set(), gone = new Set()"
+- step: "2.19"
+  name: watch-direct-children
+  mistake: Sends nothing in a watch of all namespaces.
+  caughtBy: through their lives
+  file: small-api-server.ts
+  find: "({ revision, previous, value }) => {"
+  replace: "({ key, revision, previous, value }) => { if (key.slice(prefix.length).includes('/')) return"
+- step: "2.19"
+  name: patch-needs-version
+  mistake: Refuses a patch whose result has no version. In a cluster, an update can be such a patch.
+  caughtBy: keeps spec and status apart
+  file: small-api-server.ts
+  find: "return { create, get, list, watch, update, patch, delete: remove, bind }"
+  replace: "return { create, get, list, watch, update, delete: remove, bind, patch: (ref, f) => patch(ref, (old) => { const s = f(old); if (s.metadata.resourceVersion !== old.metadata.resourceVersion) throw conflict(ref, 'old'); return s }) }"
+- step: "2.19"
+  name: patch-merges
+  mistake: Merges a patch's result into the old object, so a removed field comes back.
+  caughtBy: removes a field with a patch
+  file: small-api-server.ts
+  find: "return { create, get, list, watch, update, patch, delete: remove, bind }"
+  replace: "return { create, get, list, watch, update, delete: remove, bind, patch: (ref, f) => patch(ref, (old) => { const s = f(old); return { ...old, ...s, metadata: { ...old.metadata, ...s.metadata } } }) }"
+- step: "2.19"
+  name: patch-ignores-uid
+  mistake: Checks the uid in an update, but not in a patch.
+  caughtBy: based on an old version
+  file: small-api-server.ts
+  find: "return { create, get, list, watch, update, patch, delete: remove, bind }"
+  replace: "return { create, get, list, watch, update, delete: remove, bind, patch: (ref, f) => patch(ref, (old) => { const s = f(old); return { ...s, metadata: { ...s.metadata, uid: undefined } } }) }"
+- step: "2.19"
+  name: patch-swallows-refusal
+  mistake: Answers with success when applyPatch throws.
+  caughtBy: removes a field with a patch
+  file: small-api-server.ts
+  find: "return { create, get, list, watch, update, patch, delete: remove, bind }"
+  replace: "return { create, get, list, watch, update, delete: remove, bind, patch: (ref, f) => patch(ref, (old) => { try { return f(old) } catch { return old } }) }"
+- step: "2.19"
+  name: bind-drops-owner
+  mistake: Loses a pod's owner and annotations in a binding.
+  caughtBy: keeps the metadata of a pod
+  file: small-api-server.ts
+  find: "return { ...old, spec: { ...spec, nodeName"
+  replace: "return { ...old, metadata: { ...old.metadata, ownerReferences: undefined, annotations: undefined }, spec: { ...spec, nodeName"
+- step: "2.19"
+  name: update-makes-a-service-headless
+  mistake: "Lets an update set the cluster IP to \"None\"."
+  caughtBy: take the address of another
+  file: small-api-server.ts
+  find: "const clusterIP = (old as Service).spec?.clusterIP"
+  replace: "const clusterIP = sent.spec.clusterIP === 'None' ? 'None' : (old as Service).spec?.clusterIP"
+- step: "2.19"
+  name: lost-write-is-conflict
+  mistake: Answers with a conflict if it does not find a write whose outcome is unknown.
+  caughtBy: never reaches the store
+  file: small-api-server.ts
+  find: "      const outcome = await store.compareAndPut(keyOf(ref), revision, json)\n"
+  replace: "      const outcome = await store.compareAndPut(keyOf(ref), revision, json).catch(async (e) => { if ((await get(ref)).metadata.resourceVersion === old.metadata.resourceVersion) throw conflict(ref, 'not written'); throw e })\n"
+- step: "2.19"
+  name: frees-the-address-after-looking
+  mistake: Frees an address if it does not find the Service after the store's error.
+  caughtBy: stored after its timeout
+  file: small-api-server.ts
+  find: "await store.compareAndPut(keyOf(ref), 0, encode(object))"
+  replace: "await store.compareAndPut(keyOf(ref), 0, encode(object)).catch(async (e) => { if (ref.kind === 'Service' && !(await store.list(keyOf(ref))).items.length) { const [c] = (await store.list(`/cluster-ips/${object.spec.clusterIP}`)).items; await store.compareAndPut(c.key, c.modRevision, undefined) } throw e })"
+- step: "2.19"
+  name: changes-collection
+  mistake: Adds the name to the collection that it was handed, which is frozen.
+  caughtBy: returns what was created
+  file: small-api-server.ts
+  find: "const ref = { ...collection, name }"
+  replace: "const ref = Object.assign(collection, { name })"
+- step: "2.19"
+  name: changes-options
+  mistake: Writes the grace period into the options of a deletion, which are frozen.
+  caughtBy: deletes the object that the client means
+  file: small-api-server.ts
+  find: "const seconds = options.gracePeriodSeconds ?? spec"
+  replace: "const seconds = options.gracePeriodSeconds ??= spec"
 - step: "2.1"
   name: selector-names-the-namespace
   mistake: Takes the namespace from the field selector of a list of namespaces.

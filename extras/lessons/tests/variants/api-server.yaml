@@ -417,7 +417,7 @@ address:
     fails: The Service web has lost its spec.ports
   - wrong: lets an update make a Service headless
     edits: [["const clusterIP = (old", "const clusterIP = (sent as Service).spec?.clusterIP === 'None' ? 'None' : (old"]]
-    fails: The cluster IP of web has changed from
+    fails: The cluster IP of db is "None"
   - wrong: lets an update change a headless Service
     edits: [["      if (ref.kind === 'Service') {\n        const clusterIP", "      if (ref.kind === 'Service' && Object(old.spec).clusterIP !== 'None') {\n        const clusterIP"]]
     fails: The cluster IP of db has changed from None to 10.96.1.1
@@ -464,7 +464,7 @@ cluster-ip:
     fails: The store has two Services with the address
   - wrong: claims a key in the registry
     edits: [["/cluster-ips/${ip}", "/registry/cluster-ips/${ip}"]]
-    fails: The key /registry/cluster-ips/10.96.1.1 has no object, but lies under /registry/
+    fails: The store has the key /registry/cluster-ips/
   - wrong: drops the rest of a new spec
     edits: [["object.spec = { ...spec, clusterIP", "object.spec = { clusterIP"]]
     fails: The port of the new Service is undefined

@@ -64,6 +64,8 @@ export interface DeleteOptions {
 /**
  * A verb that gets a `Ref` throws `notFound` if there is no such object, and `conflict` if a precondition does not
  * hold.
+ *
+ * Arguments with a readonly type are frozen, but each API object that you get, also from `applyPatch`, is your copy.
  */
 export interface Api {
   /**
@@ -96,7 +98,10 @@ export interface Api {
    */
   update(ref: Ref, object: ApiObject): Promise<Item>
 
-  /** Like `update`, with the object that `applyPatch` makes of the present one. It may be called again. */
+  /**
+   * Like `update`, with the object that `applyPatch` makes of the present one. It may be called again. If it throws,
+   * let its error pass.
+   */
   patch(ref: Ref, applyPatch: (present: Item) => ApiObject): Promise<Item>
 
   /**

@@ -22,6 +22,7 @@ import { dnsLabelProblem } from '../validation/names.ts'
 import { parseListOptions } from '../verbs/list-options.ts'
 import { APPLY_PATCH, writeOptionsOf } from '../verbs/write-options.ts'
 import type { Api, DeleteOptions, Item, Ref } from './api.ts'
+import { isolateVerbs } from './isolate-verbs.ts'
 import { SMALL_KINDS } from './kinds.ts'
 import { openWatch } from './open-watch.ts'
 import { decode, readNewObject, readObject, type Target } from './read-object.ts'
@@ -39,6 +40,8 @@ export function createSmallHandler(
   log: Log,
   wrap?: (api: Api, target: Target) => Api,
 ): RequestHandler {
+  const isolated = isolateVerbs(verbs)
+
   async function answer(received: ApiRequest): Promise<ApiResponse> {
     const sent = withoutWatchPath(received)
     const { isResourceRequest, verb, apiGroup, apiVersion, resource, subresource, ...path } = parseRequestInfo(sent)
@@ -56,7 +59,7 @@ export function createSmallHandler(
     const warnings = new Set<string>()
     const warn = (warning: string) => void warnings.add(warning)
     const target = { row, namespace, name: path.name, options: { ...writeOptionsOf(request, ANYBODY), warn } }
-    const api = wrap?.(verbs, target) ?? verbs
+    const api = wrap?.(isolated, target) ?? isolated
 
     if (verb === 'list' || verb === 'watch') {
       const options = parseListOptions(request, row)

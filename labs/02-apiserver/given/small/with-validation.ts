@@ -88,9 +88,9 @@ export function withValidation(api: Api, { row, options }: Target): Api {
       if (ref.isStatus) return api.update(ref, sent)
       // Without a version, only a patch sees the object that is really replaced.
       const version = sent.metadata?.resourceVersion
-      // Each try gets a copy, as with any other patch, because the API server may change it.
-      if (!version) return patch(ref, () => structuredClone(sent))
-      const old = await api.get(ref)
+      if (!version) return patch(ref, () => sent)
+      const { isStatus, ...refOfObject } = ref
+      const old = await api.get(refOfObject)
       // The API server refuses another version as a conflict.
       const checked = old.metadata.resourceVersion === version ? checkChange(sent, old) : sent
       return markUnobserved(ref, await api.update(ref, checked))

@@ -6,6 +6,9 @@ import { playRandomRun } from './random-run.ts'
 import { bind, create, get, label, list, patch, pod, remove, service, specOf } from './requests.ts'
 import type { ServerScene } from './world.ts'
 
+/** With these reasons, a client knows that the write may still happen. */
+const UNKNOWN_OUTCOMES = ['Timeout', 'InternalError']
+
 export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Lost answers and crashes': [
     {
@@ -28,7 +31,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           world.judge.note('the answer to the next write is lost')
           world.nextWrite.A = 'loses its answer'
           const { id, text, refusal } = await world.end(world.send(call))
-          if (refusal && !['Timeout', 'InternalError'].includes(refusal.reason))
+          if (refusal && !UNKNOWN_OUTCOMES.includes(refusal.reason))
             world.judge.fail(about(id, `"${text}" was refused with ${refusal.reason}, but it has happened.`))
         }
         const taints = specOf(await world.ask(get('nodes/node-1'))).taints as readonly { key: string }[]
@@ -56,7 +59,10 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           world.judge.note('the next write is lost')
           world.nextWrite.A = 'is lost'
           const request = await world.end(world.send(call))
-          if (request.refusal) await world.ask(call)
+          const reason = request.refusal?.reason
+          if (reason && !UNKNOWN_OUTCOMES.includes(reason))
+            world.failFor(request, `"${request.text}" was refused with ${reason}, but it could still have happened.`)
+          if (reason) await world.ask(call)
           else if (world.store.revision === revision)
             world.failFor(request, `"${request.text}" has succeeded, but the store has not changed.`)
         }
@@ -93,6 +99,23 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.keyWithLostAnswers = '/registry/services/specs/default/web'
         await world.end(world.send(create('services', service('web'))))
         const { clusterIP } = specOf(await world.ask(create('services', service('db')), 'B'))
+        const web = specOf(await world.ask(get('services/web')))
+        if (clusterIP === web.clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
+      },
+    },
+    {
+      title: 'keeps the address of a Service that is stored after its timeout',
+      scenario:
+        'The write of the Service web fails, and reaches the store later. The next Service draws the same address.',
+      rule: 'After an error of the store, the write may still happen. A read that does not find it proves nothing.',
+      source: "Ongaro's thesis §6.3",
+      async play(world) {
+        world.clusterIps.push('10.96.1.1', '10.96.1.1')
+        world.judge.note('the write of the Service web fails, and reaches the store half a second later')
+        world.keyWithLateWrites = '/registry/services/specs/default/web'
+        await world.end(world.send(create('services', service('web'))))
+        const { clusterIP } = specOf(await world.ask(create('services', service('db')), 'B'))
+        await world.judge.run(1_000)
         const web = specOf(await world.ask(get('services/web')))
         if (clusterIP === web.clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
       },

@@ -1,17 +1,35 @@
 /** The first stages: objects are created, read and deleted. */
 import type { Item } from '#apiserver/given/small/api.ts'
-import { type Call, create, get, list, OWNER, pod, remove, replicaSet } from './requests.ts'
+import type { ApiObject } from '#kit/api/objects.ts'
+import { type Call, create, get, list, OWNER, pod, remove, replicaSet, service } from './requests.ts'
 import type { ApiServerWorld, ServerScene } from './world.ts'
+
+const WEB = { name: 'web' }
+
+/** The kinds of a cluster, other than pods and ReplicaSets. */
+const OTHER_KINDS: readonly { readonly plural: string; readonly key: string; readonly object: ApiObject }[] = [
+  { plural: 'nodes', key: '/registry/minions/web', object: { metadata: WEB, status: { capacity: { cpu: '2' } } } },
+  { plural: 'services', key: '/registry/services/specs/default/web', object: service('web') },
+  { plural: 'deployments', key: '/registry/deployments/default/web', object: replicaSet('web', 1) },
+  { plural: 'leases', key: '/registry/leases/default/web', object: { metadata: WEB, spec: { holderIdentity: 'web' } } },
+  { plural: 'events', key: '/registry/events/default/web', object: { metadata: WEB, message: 'Pulled the image' } },
+  {
+    plural: 'endpointslices',
+    key: '/registry/endpointslices/default/web',
+    object: { metadata: WEB, addressType: 'IPv4' },
+  },
+]
 
 export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Create and get': [
     {
       title: 'returns what was created',
-      scenario: 'A client creates the ReplicaSet web, and asks the same server for it.',
+      scenario: 'A client creates the ReplicaSets web and db, and asks the same server for web.',
       rule: 'The server keeps each object that it has accepted.',
       source: 'API concepts, Resource URIs',
       async play(world) {
         await world.ask(create('replicasets', replicaSet('web', 3)))
+        await world.ask(create('replicasets', replicaSet('db', 1)))
         const { metadata, spec } = await world.ask(get('replicasets/web'))
         world.expectSame('metadata.name', metadata?.name, 'web')
         world.expectSame('spec.replicas', Object(spec).replicas, 3)
@@ -92,18 +110,40 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     },
     {
       title: 'keeps all that the client has sent',
-      scenario: 'A controller creates a pod with a label, an annotation and an owner.',
+      scenario: 'A controller creates a pod with a label, an annotation and an owner, and then a pod without any.',
       rule: 'A new object is stored as it was sent, with the fields that the server adds.',
       source: 'API conventions, Metadata',
       async play(world) {
         const metadata = { labels: { app: 'web' }, annotations: { note: 'new' }, ownerReferences: [OWNER] }
         await world.ask(create('pods', pod('web', metadata)))
+        await world.ask(create('pods', pod('db')))
         const web = await world.ask(get('pods/web'))
         world.expectSame('the kind', web.kind, 'Pod')
         world.expectSame('the apiVersion', web.apiVersion, 'v1')
         for (const [field, sent] of Object.entries({ ...metadata, namespace: 'default' })) {
           world.expectSame(`metadata.${field}`, Object(web.metadata)[field], sent)
         }
+      },
+    },
+    {
+      title: 'stores each kind of a cluster',
+      scenario: 'Components create a Node with its status, an Event without a spec, and objects of four more kinds.',
+      rule:
+        'An object is stored as it was sent, under the prefix of its collection followed by its name. ' +
+        'Keys for your own use are outside /registry/.',
+      source: 'API conventions, Objects',
+      async play(world) {
+        for (const { plural, key, object } of OTHER_KINDS) {
+          const { metadata } = await world.ask(create(plural, object))
+          world.expectSame(`the version of ${plural}/web`, metadata.resourceVersion, world.versionOf(key))
+        }
+        const node = await world.ask(get('nodes/web'))
+        world.expectSame("the Node's status.capacity", Object(node.status).capacity, { cpu: '2' })
+        world.expectSame("the Node's metadata.namespace", node.metadata.namespace, undefined)
+        world.expectSame("the Event's message", (await world.ask(get('events/web'))).message, 'Pulled the image')
+        const keys = [...world.store.keys.keys()].filter((key) => key.startsWith('/registry/'))
+        const ownKey = keys.find((key) => !OTHER_KINDS.some((kind) => kind.key === key))
+        if (ownKey) world.judge.fail(`The store has the key ${ownKey}. A cluster takes it for that of an object.`)
       },
     },
     {
@@ -180,6 +220,20 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         )
         await world.ask(remove('pods/web', { preconditions: { uid: second.metadata.uid } }))
         await expectList(world, list('pods'), [])
+      },
+    },
+    {
+      title: 'lists and deletes each kind of a cluster',
+      scenario: 'A client lists and deletes objects of six more kinds. Some have no spec, and a Node has no namespace.',
+      rule: 'A list and a deletion work for each kind, whichever fields its objects have.',
+      source: 'API conventions, Objects',
+      async play(world) {
+        for (const { plural, object } of OTHER_KINDS) {
+          const created = await world.ask(create(plural, object))
+          await expectList(world, list(plural, {}, ''), [created])
+          await world.ask(remove(`${plural}/web`))
+          await world.expectRefusal(get(`${plural}/web`), 'NotFound', 'it was deleted')
+        }
       },
     },
     {

@@ -1,10 +1,13 @@
 /** The stage with the rules that only pods and Services have. */
 import type { Item } from '#apiserver/given/small/api.ts'
+import { expectList } from './object-stages.ts'
 import {
   bind,
   create,
   get,
   label,
+  list,
+  OWNER,
   patch,
   pod,
   remove,
@@ -25,7 +28,8 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       rule: 'A new pod is Pending. Its spec is what scheduler and kubelet have acted on, so it cannot be changed.',
       source: 'kubernetes pod/strategy.go',
       async play(world) {
-        const created = await world.ask(create('pods', { ...pod('web'), status: { phase: 'Running' } }))
+        const status = { phase: 'Running', message: 'started' }
+        const created = await world.ask(create('pods', { ...pod('web'), status }))
         world.expectSame('the status of a new pod', created.status, { phase: 'Pending' })
         await world.ask(label('pods/web', { app: 'web' }))
         await world.expectRefusal(
@@ -145,6 +149,43 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'keeps the metadata of a pod that it binds or marks',
+      scenario: 'A pod with a label, an annotation and an owner is bound. Then a user deletes it.',
+      rule: 'A binding sets the node, and a deletion sets the mark. The other metadata stay as they are.',
+      source: 'API conventions, Metadata',
+      async play(world) {
+        const sent = { labels: { app: 'web' }, annotations: { note: 'new' }, ownerReferences: [OWNER] }
+        await world.ask(create('pods', pod('web', sent)))
+        for (const call of [bind('web', 'node-1'), remove('pods/web')]) {
+          await world.ask(call)
+          const { labels, annotations, ownerReferences } = (await world.ask(get('pods/web'))).metadata
+          world.expectSame(`the metadata after "${call.text}"`, { labels, annotations, ownerReferences }, sent)
+        }
+        world.expectSame('spec.nodeName', specOf(await world.ask(get('pods/web'))).nodeName, 'node-1')
+      },
+    },
+    {
+      title: 'keeps the first mark of a pod while it stops',
+      scenario:
+        "A user deletes a pod with a longer grace period than the pod's own, and then with an even longer one. " +
+        'Its kubelet writes a status, from a copy without the mark.',
+      rule:
+        'The first deletion sets the mark, with the period of its request. ' +
+        'A marked pod is an object like any other: it is listed, and its status can change.',
+      source: 'Pod Lifecycle, Termination of Pods',
+      async play(world) {
+        await world.ask(create('pods', pod('web', {}, { nodeName: 'node-1', terminationGracePeriodSeconds: 30 })))
+        for (const gracePeriodSeconds of [60, 90]) await world.ask(remove('pods/web', { gracePeriodSeconds }))
+        const marked = await world.ask(get('pods/web'))
+        world.expectSame('metadata.deletionGracePeriodSeconds', marked.metadata.deletionGracePeriodSeconds, 60)
+        await world.ask(update('pods/web/status', { ...pod('web'), status: { phase: 'Running' } }))
+        const web = await world.ask(get('pods/web'))
+        world.expectSame('status.phase', Object(web.status).phase, 'Running')
+        world.expectSame('the deletionTimestamp', web.metadata.deletionTimestamp, marked.metadata.deletionTimestamp)
+        await expectList(world, list('pods'), [web])
+      },
+    },
+    {
       title: 'removes at once what no kubelet has to stop',
       scenario: 'A user deletes a pod without a node, a ReplicaSet, and a pod whose spec has a grace period of 0.',
       rule: 'Only a pod with a node and a grace period above 0 stays after its deletion.',
@@ -208,14 +249,17 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     },
     {
       title: 'lets no Service take the address of another',
-      scenario: 'A patch gives the Service db the cluster IP of the Service web.',
+      scenario: 'A patch gives the Service db the cluster IP of the Service web. Another patch gives it "None".',
       rule: 'The cluster IP is set by the server. An update or a patch keeps it, whatever it asks for.',
       source: 'Service ClusterIP allocation',
       async play(world) {
         const web = specOf(await world.ask(create('services', service('web'))))
         const db = specOf(await world.ask(create('services', service('db'))))
-        await world.end(world.send(patch('services/db', { spec: { clusterIP: web.clusterIP } })))
-        world.expectSame('the cluster IP of db', specOf(await world.ask(get('services/db'))).clusterIP, db.clusterIP)
+        if (!db.clusterIP) world.judge.fail('The new Service db has no spec.clusterIP.')
+        for (const clusterIP of [web.clusterIP, 'None']) {
+          await world.end(world.send(patch('services/db', { spec: { clusterIP } })))
+          world.expectSame('the cluster IP of db', specOf(await world.ask(get('services/db'))).clusterIP, db.clusterIP)
+        }
       },
     },
     {
@@ -224,9 +268,10 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       rule: 'The Service keeps its address, so nothing changes. Then nothing is written.',
       source: 'apiserver etcd3/store.go, GuaranteedUpdate',
       async play(world) {
-        const created = await world.ask(create('services', service('web')))
+        await world.ask(create('services', service('web')))
+        const version = world.versionOf('/registry/services/specs/default/web')
         const { metadata } = await world.ask(update('services/web', service('web')))
-        world.expectSame('the version after the update', metadata.resourceVersion, created.metadata.resourceVersion)
+        world.expectSame('the version after the update', metadata.resourceVersion, version)
       },
     },
     {

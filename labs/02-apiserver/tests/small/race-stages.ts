@@ -147,6 +147,8 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         const { text, refusal } = await world.end(slow)
         if (refusal?.reason === 'Conflict')
           world.failFor(slow, `"${text}" has no precondition, but has got a conflict.`)
+        const { labels } = (await world.ask(get('pods/web'))).metadata
+        if (!refusal) world.expectSame('the label of the slow patch', labels?.a, '1')
       },
     },
     {
@@ -158,7 +160,7 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.judge.note('each change takes half a second to reach a watch of the store')
         world.changeDelayMs = 500
         await world.ask(create('pods', pod('web')))
-        await world.ask(get('pods/web'), 'B')
+        world.expectSame('the name that get returns', (await world.ask(get('pods/web'), 'B')).metadata.name, 'web')
       },
     },
     {

@@ -44,9 +44,10 @@ export function list(plural: string, query: Query = {}, namespace?: string): Cal
   return call('list', 'GET', plural, Object.values(query).join(' '), { query }, namespace)
 }
 
-export function watch(plural: string, resourceVersion: string, selectors: Query = {}): Call {
+/** @param namespace empty for all */
+export function watch(plural: string, resourceVersion: string, selectors: Query = {}, namespace?: string): Call {
   const detail = [...Object.values(selectors), `from version ${resourceVersion}`].join(' ')
-  return call('watch', 'GET', plural, detail, { query: { ...selectors, resourceVersion, watch: 'true' } })
+  return call('watch', 'GET', plural, detail, { query: { ...selectors, resourceVersion, watch: 'true' } }, namespace)
 }
 
 export function update(what: string, object: ApiObject): Call {
@@ -55,9 +56,9 @@ export function update(what: string, object: ApiObject): Call {
 }
 
 /** A list is a JSON patch, and an object is a merge patch. */
-export function patch(what: string, body: object): Call {
+export function patch(what: string, body: object, namespace?: string): Call {
   const contentType = `application/${Array.isArray(body) ? 'json' : 'merge'}-patch+json`
-  return call('patch', 'PATCH', what, JSON.stringify(body), { body, contentType })
+  return call('patch', 'PATCH', what, JSON.stringify(body), { body, contentType }, namespace)
 }
 
 export function remove(what: string, options?: DeleteOptions): Call {
@@ -72,9 +73,10 @@ export function bind(name: string, node: string, preconditions?: Preconditions):
   }
 }
 
-export function label(what: string, labels: Readonly<Record<string, string>>): Call {
+export function label(what: string, labels: Readonly<Record<string, string>>, namespace?: string): Call {
   const pairs = Object.entries(labels).map((pair) => pair.join('='))
-  return { ...patch(what, { metadata: { labels } }), text: `patch ${what} with the label ${pairs.join(', ')}` }
+  const text = `patch ${what}${namespace ? ` in ${namespace}` : ''} with the label ${pairs.join(', ')}`
+  return { ...patch(what, { metadata: { labels } }, namespace), text }
 }
 
 export function pod(name: string | undefined, metadata: ObjectMeta = {}, spec: Partial<PodSpec> = {}): ApiObject {

@@ -18,10 +18,25 @@ export function stagesOf(startApiServer: StartApiServer): Stages {
     ...FAULT_STAGES,
   })
   return Object.fromEntries(
-    stages.map(([name, scenes]) => [name, scenes.map((scene) => withWorld(scene, startApiServer))]),
+    stages.map(([name, scenes]) => [name, scenes.map((scene) => inBothWorlds(scene, startApiServer))]),
   )
 }
 
 export function withWorld({ play, ...texts }: ServerScene, startApiServer: StartApiServer): Scene {
   return { ...texts, play: async (judge) => play(new ApiServerWorld(judge, startApiServer)) }
+}
+
+/**
+ * The given code of a cluster changes the calls of the verbs. It also refuses some requests itself, which would hide a
+ * verb's mistake. So a scene is played without that code, and then with it.
+ */
+function inBothWorlds({ play, ...texts }: ServerScene, startApiServer: StartApiServer): Scene {
+  return {
+    ...texts,
+    async play(judge) {
+      await play(new ApiServerWorld(judge, startApiServer))
+      judge.note('all of it again, as in a cluster: there, an update without a version can reach you as a patch')
+      await play(new ApiServerWorld(judge, startApiServer, { isInCluster: true }))
+    },
+  }
 }

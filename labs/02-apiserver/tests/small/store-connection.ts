@@ -54,6 +54,10 @@ export function connectToStore(
       delete world.nextWrite[server]
       const verb = value === undefined ? 'delete' : 'put'
       const text = `${verb} ${nameOf(key)} if ${modRevision === 0 ? 'it is new' : `it has ${modRevision}`}`
+      if (key === world.keyWithLateWrites) {
+        void travel(server, STORE, text, LATE_MS).then(() => store.compareAndPut(key, modRevision, value))
+        throw timeout()
+      }
       await travel(server, STORE, text, fate === 'is late' ? LATE_MS : undefined)
       if (fate === 'is lost') throw timeout()
       write.previous = store.keys.get(key)?.value

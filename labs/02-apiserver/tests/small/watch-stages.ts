@@ -1,5 +1,5 @@
 /** The stage in which clients keep a copy of a list. */
-import { bind, create, label, list, pod, remove, service, watch } from './requests.ts'
+import { bind, create, get, label, list, patch, pod, remove, service, watch } from './requests.ts'
 import { event, expectEvents, startWatcher } from './watcher.ts'
 import type { ServerScene } from './world.ts'
 
@@ -90,6 +90,38 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           event('MODIFIED', created, bound),
           event('DELETED', relabeled),
         ])
+      },
+    },
+    {
+      title: 'follows the pods of all namespaces through their lives',
+      scenario:
+        'A controller watches all namespaces, and two of them have a pod web. ' +
+        'One gets a status, is marked, and is removed. Then the other one gets a label.',
+      rule:
+        'A new status and the mark of a deletion are changes like any other. ' +
+        'Each event says which object it means: a name alone does not.',
+      source: 'API concepts, Efficient detection of changes',
+      async play(world) {
+        const other = await world.ask(create('pods', pod('web', { namespace: 'shop' })))
+        const { resourceVersion } = (await world.ask(list('pods', {}, ''))).metadata
+        const watcher = await startWatcher(world, watch('pods', resourceVersion, {}, ''))
+        const created = await world.ask(create('pods', pod('web', {}, { nodeName: 'node-1' })))
+        const running = await world.ask(patch('pods/web/status', { status: { phase: 'Running' } }))
+        await world.ask(remove('pods/web'))
+        const marked = await world.ask(get('pods/web'))
+        await world.ask(remove('pods/web', { gracePeriodSeconds: 0 }))
+        const removed = String(world.store.revision)
+        await world.ask(label('pods/web', { app: 'web' }, 'shop'))
+        await expectEvents(world, watcher, [
+          event('ADDED', created),
+          event('MODIFIED', running),
+          event('MODIFIED', marked),
+          event('DELETED', marked, removed),
+          event('MODIFIED', other, world.versionOf('/registry/pods/shop/web')),
+        ])
+        const { namespace, uid } = watcher.events[3]!.object.metadata
+        world.expectSame('the namespace in the DELETED event', namespace, 'default')
+        world.expectSame('the uid in the DELETED event', uid, created.metadata.uid)
       },
     },
     {

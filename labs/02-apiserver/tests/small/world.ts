@@ -5,6 +5,7 @@
 
 import type { Api, Item, Server } from '#apiserver/given/small/api.ts'
 import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
+import { apiServerInCluster } from '#apiserver/given/small/in-cluster.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 import type { StatusReason } from '#kit/api/status-error.ts'
@@ -67,6 +68,8 @@ export class ApiServerWorld {
   readonly nextRead: Partial<Record<ServerName, 'is late'>> = {}
   /** The store carries out each write of this key, and its answer is lost. */
   keyWithLostAnswers: string | undefined
+  /** Each write of this key fails at once, but reaches the store half a second later. */
+  keyWithLateWrites: string | undefined
   /** While this is true, each list of the store fails. */
   areListsFailing = false
   /** How long a change takes from the store to a server that watches it. */
@@ -76,11 +79,13 @@ export class ApiServerWorld {
   readonly requests: Request[] = []
   readonly watchers: Watcher[] = []
   readonly #startApiServer: StartApiServer
+  readonly #createHandler: typeof apiServerInCluster
   readonly #servers = new Map<ServerName, { readonly process: Process; readonly handle: RequestHandler }>()
   #starts = 0
 
-  constructor(judge: Judge, startApiServer: StartApiServer) {
+  constructor(judge: Judge, startApiServer: StartApiServer, { isInCluster = false } = {}) {
     this.judge = judge
+    this.#createHandler = isInCluster ? apiServerInCluster : createSmallHandler
     this.#startApiServer = startApiServer
     judge.follow(this)
     judge.describeMoment = (finding) => this.#describeMoment(finding)
@@ -115,7 +120,7 @@ export class ApiServerWorld {
     )
     const randomClusterIp = () => this.clusterIps.shift() ?? server.randomClusterIp()
     const api = judge.start(this.#startApiServer, { ...server, randomClusterIp })
-    this.#servers.set(name, { process, handle: createSmallHandler(api, process.clock, judge.log) })
+    this.#servers.set(name, { process, handle: this.#createHandler(api, process.clock, judge.log) })
   }
 
   /** Does not wait for the answer. */
@@ -180,6 +185,12 @@ export class ApiServerWorld {
     if (refusal?.reason === reason) return
     const got = refusal ? `was answered with ${refusal.reason} (${refusal.message})` : 'has succeeded'
     this.failFor(request, `"${text}" ${got}. It must be refused with ${reason}, because ${why}.`)
+  }
+
+  /** The revision of the key's last change, as a `resourceVersion`. */
+  versionOf(key: string): string {
+    const stored = this.store.keys.get(key) ?? this.judge.fail(`The store has no key ${key}.`)
+    return String(stored.modRevision)
   }
 
   /** @param what "the pod's uid" */

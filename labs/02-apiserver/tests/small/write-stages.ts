@@ -2,6 +2,8 @@
 import { create, get, label, OWNER, patch, replicaSet, specOf, update, withSpec } from './requests.ts'
 import type { ServerScene } from './world.ts'
 
+const KEY_OF_WEB = '/registry/replicasets/default/web'
+
 export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Update and patch': [
     {
@@ -126,6 +128,7 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         }
         await world.ask(update('replicasets/web', { ...replicaSet('web', 2), metadata }))
         const web = await world.ask(get('replicasets/web'))
+        world.expectSame('spec.replicas', specOf(web).replicas, 2)
         for (const field of ['creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const) {
           world.expectSame(`metadata.${field}`, web.metadata[field], created.metadata[field])
         }
@@ -166,6 +169,21 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'removes a field with a patch, and refuses a patch that does not fit',
+      scenario: 'A patch removes the labels of web. Then the same patch is sent again, and finds no labels.',
+      rule: 'The result of applyPatch replaces the object: what it lacks is gone. If it throws, let its error pass.',
+      source: 'RFC 6902, JSON Patch',
+      async play(world) {
+        const web = { ...replicaSet('web', 1), metadata: { name: 'web', labels: { tier: 'front' } } }
+        await world.ask(create('replicasets', web))
+        const call = patch('replicasets/web', [{ op: 'remove', path: '/metadata/labels' }])
+        await world.ask(call)
+        world.expectSame('metadata.labels', (await world.ask(get('replicasets/web'))).metadata.labels ?? {}, {})
+        await world.expectRefusal(call, 'Invalid', 'applyPatch has thrown that error')
+        await world.ask(label('replicasets/web', { tier: 'back' }))
+      },
+    },
+    {
       title: 'writes nothing if nothing changes',
       scenario:
         'A controller sends the object back as it has read it, then the same status, ' +
@@ -177,17 +195,14 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       async play(world) {
         await world.ask(create('replicasets', replicaSet('web', 1)))
         const web = await world.ask(label('replicasets/web', { tier: 'front' }))
+        const version = world.versionOf(KEY_OF_WEB)
         for (const call of [
           update('replicasets/web', web),
           update('replicasets/web/status', web),
           label('replicasets/web', { tier: 'front' }),
         ]) {
           const { resourceVersion } = (await world.ask(call)).metadata
-          world.expectSame(
-            `the version after "${call.text}", which changes nothing,`,
-            resourceVersion,
-            web.metadata.resourceVersion,
-          )
+          world.expectSame(`the version after "${call.text}", which changes nothing,`, resourceVersion, version)
         }
       },
     },
@@ -213,9 +228,10 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           ...replicaSet('web', 1),
           metadata: { name: 'web', labels },
         })
-        const created = await world.ask(create('replicasets', manifest({ a: '1', b: '2' })))
+        await world.ask(create('replicasets', manifest({ a: '1', b: '2' })))
+        const version = world.versionOf(KEY_OF_WEB)
         const { metadata } = await world.ask(update('replicasets/web', manifest({ b: '2', a: '1' })))
-        world.expectSame('the version after the update', metadata.resourceVersion, created.metadata.resourceVersion)
+        world.expectSame('the version after the update', metadata.resourceVersion, version)
       },
     },
   ],
