@@ -94,7 +94,11 @@ export const WHOLE_PROMISES: Readonly<Record<string, WholePromises>> = {
   },
   '6.14': {
     experiment: {
-      shows: { [VISIT]: [VERSION_1, VERSION_1], 'docker exec bm-book-node-1 iptables-save': rows([3, /DNAT .*:8080/]) },
+      shows: {
+        [VISIT]: [VERSION_1, VERSION_1],
+        'docker exec bm-book-node-1 sh': TIMED_OUT,
+        'docker exec bm-book-node-1 iptables-save': rows([3, /DNAT .*:8080/]),
+      },
     },
     mistake: replacing(' && clock.now() < written.atMs + REWRITE_MS', ''),
     harm: {
