@@ -169,8 +169,9 @@ function onShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[]): St
 
 function smallGroups(labs: readonly Lab[], outcomes: readonly StepOutcome[], paint: Paint): Group[] {
   const small = { heading: `  ${paint.strong('Small components')}`, word: SMALL, outcomes: onShortPath(labs, outcomes) }
-  const encores = outcomes
-    .filter(({ step }) => step.encore || (step.whole && !step.small))
+  const encores = emptyFileSteps(labs)
+    .filter((step) => step.encore || !step.small)
+    .flatMap((step) => outcomes.filter((outcome) => outcome.step === step))
     .map((outcome) => ({
       heading: `  ${paint.strong(outcome.step.small ? outcome.step.title.replace('A whole', 'Small') : outcome.step.title)}`,
       word: outcome.step.id,
