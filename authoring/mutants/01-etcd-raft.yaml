@@ -2619,6 +2619,57 @@
   find: "this.#log = [...entries]"
   replace: "this.#log = entries as Entry[]"
 - step: "1.15"
+  name: shares-votes-between-members
+  mistake: Keeps the votes in a variable that all members of a process share.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: counts each voter once, and only in its term"
+  file: whole-raft.ts
+  prepare:
+    - find: "const NO_CONFLICT ="
+      replace: "const VOTES = new Set<MemberId>()\nconst NO_CONFLICT ="
+  find: "this.#votes = new Set([this.#host.id])"
+  replace: "VOTES.clear()\n    this.#votes = VOTES.add(this.#host.id)"
+- step: "1.15"
+  name: received-vote-restarts-timer
+  mistake: Restarts the election timer of a candidate with each vote that it gets.
+  source: Raft §5.2
+  caughtBy: "Stage 1 of 5, elections: counts each voter once, and only in its term"
+  file: whole-raft.ts
+  find: "this.#votes.add(from)"
+  replace: "this.#votes.add(from)\n    this.#resetElectionTimer()"
+- step: "1.15"
+  name: late-vote-elects-again
+  mistake: Becomes the leader anew with each late vote, and so forgets which followers are silent.
+  source: Raft figure 4
+  caughtBy: "Stage 1 of 5, elections: is not kept in office by late answers"
+  file: whole-raft.ts
+  find: "this.#role !== 'candidate' || !granted"
+  replace: "this.#role === 'follower' || !granted"
+- step: "1.15"
+  name: forgets-vote-when-it-steps-down
+  mistake: Forgets its own vote when it steps down for lack of answers.
+  source: Raft §5.2
+  caughtBy: "Stage 1 of 5, elections: is not kept in office by late answers"
+  file: whole-raft.ts
+  find: "if (heard < this.#majority) this.#stepDown()"
+  replace: "if (heard < this.#majority) this.#votedFor = null\n    if (heard < this.#majority) this.#stepDown()"
+- step: "1.15"
+  name: steps-down-after-one-heartbeat
+  mistake: Steps down as soon as the answers to one heartbeat are late.
+  source: Ongaro's thesis §6.2
+  caughtBy: "Stage 1 of 5, elections: keeps its leader on a slow network"
+  file: whole-raft.ts
+  find: "progress.silentTicks <= this.#host.electionTicks"
+  replace: "progress.silentTicks <= this.#host.heartbeatTicks + 1"
+- step: "1.15"
+  name: rival-makes-it-forget-its-leader
+  mistake: Forgets its leader when a late candidate asks for its vote.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: gives no second vote to a late request"
+  file: whole-raft.ts
+  find: "const isFree ="
+  replace: "if (this.#role === 'follower') this.#leader = null\n    const isFree ="
+- step: "1.15"
   name: heartbeat-skips-the-check
   mistake: Accepts a heartbeat without comparing the logs.
   source: Jon Gjengset, Students' Guide to Raft
@@ -2670,7 +2721,7 @@
   name: longer-log-wins
   mistake: Compares only the lengths of two logs before it votes.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
+  caughtBy: "Stage 2 of 5, replication and commit: votes by the term of the last entry first, and then by the length of the log"
   file: whole-raft.ts
   find: "if (lastLogTerm !== this.#lastTerm) return lastLogTerm > this.#lastTerm"
   replace: "void lastLogTerm"
@@ -2678,7 +2729,7 @@
   name: needs-later-and-longer-log
   mistake: Refuses a candidate with a later term if its log is shorter.
   source: Jon Gjengset, Students' Guide to Raft
-  caughtBy: "Stage 2 of 5, replication and commit: replaces a former leader's entries that were never committed"
+  caughtBy: "Stage 2 of 5, replication and commit: votes by the term of the last entry first, and then by the length of the log"
   file: whole-raft.ts
   find: "return lastLogTerm > this.#lastTerm"
   replace: "return lastLogTerm > this.#lastTerm && lastLogIndex >= this.#lastIndex"
@@ -2905,10 +2956,42 @@
   name: refusal-does-not-restart-timer
   mistake: Does not count a leader as heard if its entries do not fit.
   source: Raft figure 2
-  caughtBy: "Stage 3 of 5, crashes and restarts: keeps its leader while a follower refuses request after request"
+  caughtBy: "Stage 2 of 5, replication and commit: hears its leader in each request, also in one that it refuses"
   file: whole-raft.ts
   find: "this.#follow(request.from)\n    const isCovered"
   replace: "const ticks = this.#ticksToElection\n    this.#follow(request.from)\n    if (this.#termAt(prevLogIndex) !== prevLogTerm) this.#ticksToElection = ticks\n    const isCovered"
+- step: "1.15"
+  name: only-heartbeats-restart-timer
+  mistake: Restarts the election timer only for requests without entries.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: hears its leader in each request, also in one that it refuses"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    const isCovered"
+  replace: "this.#stepDown()\n    this.#leader = request.from\n    if (request.entries.length === 0) this.#resetElectionTimer()\n    const isCovered"
+- step: "1.15"
+  name: candidate-stays-if-it-refuses
+  mistake: Stays a candidate if the request of the winner does not fit its log.
+  source: Raft §5.2
+  caughtBy: "Stage 2 of 5, replication and commit: hears its leader in each request, also in one that it refuses"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    const isCovered"
+  replace: "if (this.#termAt(prevLogIndex) === prevLogTerm) this.#stepDown()\n    this.#leader = request.from\n    this.#resetElectionTimer()\n    const isCovered"
+- step: "1.15"
+  name: each-refusal-goes-further-back
+  mistake: Goes back by one more entry with each copy of a refusal, also before the start of the log.
+  source: Raft §5.3
+  caughtBy: "Stage 2 of 5, replication and commit: is not set back by repeated refusals"
+  file: whole-raft.ts
+  find: "progress.nextIndex = Math.max(conflict.index, progress.matchIndex + 1)\n      this.#replicate(from, progress)"
+  replace: "progress.nextIndex = Math.min(progress.nextIndex - 1, conflict.index)"
+- step: "1.15"
+  name: former-leader-counts-answers
+  mistake: Goes on counting answers after it has stepped down.
+  source: Raft figure 2
+  caughtBy: "Stage 2 of 5, replication and commit: does not commit because of late answers"
+  file: whole-raft.ts
+  find: "if (this.#role !== 'leader') return"
+  replace: "if (this.#progress.size === 0) return"
 - step: "1.15"
   name: term-is-not-restored
   mistake: Begins with term 0 after a restart.
@@ -2933,6 +3016,14 @@
   file: whole-raft.ts
   find: "this.#lastApplied = snapshot.index\n    this.#resetElectionTimer()"
   replace: "this.#lastApplied = snapshot.index + entries.length\n    this.#resetElectionTimer()"
+- step: "1.15"
+  name: refusal-saves-no-term
+  mistake: Does not save the term of a candidate that it refuses.
+  source: Raft figure 2
+  caughtBy: "Stage 3 of 5, crashes and restarts: saves each new term and each vote"
+  file: whole-raft.ts
+  find: "this.#setTerm(message.term, null)"
+  replace: "this.#term = message.term\n      this.#votedFor = null\n      if (message.type !== 'VoteRequest') this.#setTerm(message.term, null)"
 - step: "1.15"
   name: reads-before-own-commit
   mistake: Confirms a read before it has committed an entry of its term.
@@ -3030,6 +3121,17 @@
   file: whole-raft.ts
   find: "this.#readRound += 1"
   replace: "if (this.#reachedByMajority(1, (each) => (each.silentTicks < 5 ? 1 : 0)) === 0) this.#readRound += 1"
+- step: "1.15"
+  name: keeps-read-rounds-of-earlier-term
+  mistake: Counts its read rounds from 0 in each term, but keeps the rounds that its followers have answered.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 4 of 5, linearizable reads: confirms no read with the answers to requests of an earlier term"
+  file: whole-raft.ts
+  prepare:
+    - find: "this.#leader = this.#host.id"
+      replace: "this.#leader = this.#host.id\n    this.#readRound = 0"
+  find: "readRound: 0,\n        silentTicks: 0,"
+  replace: "readRound: this.#progress.get(peer)?.readRound ?? 0,\n        silentTicks: 0,"
 - step: "1.15"
   name: installs-an-old-snapshot
   mistake: Installs a late snapshot, although it has applied more.
@@ -3193,3 +3295,67 @@
   file: whole-raft.ts
   find: "this.#host.installSnapshot(snapshot)"
   replace: ""
+- step: "1.15"
+  name: ignores-term-of-snapshot
+  mistake: Does not adopt the newer term of an InstallSnapshot.
+  source: Raft figure 2
+  caughtBy: "Stage 5 of 5, snapshots: compares the term of a snapshot, in every role"
+  file: whole-raft.ts
+  find: "if (message.term > this.#term) {"
+  replace: "if (message.term > this.#term && message.type !== 'InstallSnapshot') {"
+- step: "1.15"
+  name: candidate-stays-after-snapshot
+  mistake: Stays a candidate when the winner of its term sends a snapshot.
+  source: Raft §5.2
+  caughtBy: "Stage 5 of 5, snapshots: compares the term of a snapshot, in every role"
+  file: whole-raft.ts
+  find: "this.#follow(request.from)\n    if (snapshot.index > this.#commitIndex)"
+  replace: "this.#leader = request.from\n    this.#resetElectionTimer()\n    if (snapshot.index > this.#commitIndex)"
+- step: "1.15"
+  name: votes-by-length-of-array
+  mistake: Compares a candidate's last index with the number of entries after its snapshot.
+  source: Raft §5.4.1
+  caughtBy: "Stage 5 of 5, snapshots: votes by its snapshot when its log is empty"
+  file: whole-raft.ts
+  find: "return lastLogIndex >= this.#lastIndex"
+  replace: "return lastLogIndex >= this.#log.length"
+- step: "1.15"
+  name: empty-log-votes-for-anyone
+  mistake: Votes for any candidate when its snapshot covers all its entries.
+  source: Raft §5.4.1
+  caughtBy: "Stage 5 of 5, snapshots: votes by its snapshot when its log is empty"
+  file: whole-raft.ts
+  find: "if (lastLogTerm !== this.#lastTerm) return"
+  replace: "if (this.#log.length === 0) return true\n    if (lastLogTerm !== this.#lastTerm) return"
+- step: "1.15"
+  name: covered-request-confirms-own-log
+  mistake: Answers a request from before its snapshot with the end of its own log.
+  source: Raft §5.3
+  caughtBy: "Stage 5 of 5, snapshots: compares the entries after its snapshot, wherever a request begins"
+  file: whole-raft.ts
+  find: "const isCovered = prevLogIndex < this.#snapshot.index"
+  replace: "const isCovered = prevLogIndex < this.#snapshot.index\n    if (isCovered) return this.#accept(request.from, this.#lastIndex, request.readRound)"
+- step: "1.15"
+  name: covered-request-commits-own-log
+  mistake: Commits up to the end of its own log if a request begins before its snapshot.
+  source: Raft figure 2
+  caughtBy: "Stage 5 of 5, snapshots: compares the entries after its snapshot, wherever a request begins"
+  file: whole-raft.ts
+  find: "const isCovered = prevLogIndex < this.#snapshot.index"
+  replace: "const isCovered = prevLogIndex < this.#snapshot.index\n    if (isCovered) this.#commitTo(Math.min(request.commitIndex, this.#lastIndex))"
+- step: "1.15"
+  name: covered-request-is-not-saved
+  mistake: Confirms a whole request that begins before its snapshot, without saving its later entries.
+  source: Raft §5.3
+  caughtBy: "Stage 5 of 5, snapshots: compares the entries after its snapshot, wherever a request begins"
+  file: whole-raft.ts
+  find: "const isCovered = prevLogIndex < this.#snapshot.index"
+  replace: "const isCovered = prevLogIndex < this.#snapshot.index\n    if (isCovered) return this.#accept(request.from, prevLogIndex + request.entries.length, request.readRound)"
+- step: "1.15"
+  name: snapshot-answer-confirms-any-read
+  mistake: Lets the answer to a snapshot count for reads that begin later.
+  source: Ongaro's thesis §6.4
+  caughtBy: "Stage 5 of 5, snapshots: goes on after a snapshot or its answer is lost"
+  file: whole-raft.ts
+  find: "this.#accept(request.from, snapshot.index, 0)"
+  replace: "this.#accept(request.from, snapshot.index, Number.MAX_SAFE_INTEGER)"

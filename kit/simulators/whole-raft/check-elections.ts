@@ -57,7 +57,10 @@ export function checkRole({ id }: Settings): Check {
 
 export function checkKnownLeader({ id }: Settings): Check {
   let heard: { readonly from: MemberId; readonly term: number } | undefined
-  return ({ input, received, after: { role, term, leader } }) => {
+  return ({ input, received, before, after: { role, term, leader } }) => {
+    if (received && before.role === 'follower' && before.leader !== null && leader === null && term === before.term) {
+      broken('keptLeader', `${id} has followed ${before.leader} in term ${term}, and now names nobody in that term.`)
+    }
     if (received && isFromLeader(received) && received.term === term) heard = received
     const isKnown = leader === null || (heard?.term === term && heard.from === leader)
     // The next input shows the same status, and has events to tell.

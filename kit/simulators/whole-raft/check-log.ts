@@ -171,7 +171,8 @@ export function checkLogInMessages({ id, maxEntries }: Settings, log: SavedLog, 
         )
       } else if (message.type === 'InstallSnapshot') {
         const { index, term } = message.snapshot
-        if (index === log.snapshot.index && term === log.snapshot.term && index > 0) continue
+        if (log.snapshot.index === 0) broken('existingSnapshot', `${id} sends a snapshot, but its disk has none.`)
+        if (index === log.snapshot.index && term === log.snapshot.term) continue
         const saved = `its disk has one up to index ${log.snapshot.index} with term ${log.snapshot.term}`
         broken('ownSnapshot', `${id} sends a snapshot up to index ${index} with term ${term}, but ${saved}.`)
       }

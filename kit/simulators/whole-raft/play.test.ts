@@ -58,7 +58,7 @@ it('ends the report and the trace with the input that broke the rule, and with w
 it('shows the number that has misled a leader', async () => {
   const start = await ourRaftWith('isCurrent ? request.readRound : 0', 'request.readRound')
   const { error } = playWholeRaft(scenario('proof-from-earlier-term'), 1, start)
-  expect(String(error)).toMatch(/accepted false, .*conflict \d+@0, readRound 31\n +→ confirmRead/)
+  expect(String(error)).toMatch(/accepted false, .*conflict \d+@0, readRound 63\n +→ confirmRead/)
 })
 
 it('repeats a run of a Raft that uses Math.random', async () => {

@@ -46,7 +46,7 @@ export const WHOLE_RULES = {
   majorityOfVotes: {
     text: 'A candidate becomes leader only with the votes of more than half of all members, in its present term.',
     source: 'Raft §5.2',
-    hint: 'What do you count: messages or members? Can a repeated, a refused or an old vote get into that count?',
+    hint: 'What do you count: messages or members? Can a repeated, a refused or an old vote get into that count, or one for another member?',
   },
   changeOfRole: {
     text: 'A member starts as a follower, becomes a candidate only in a new term, and becomes leader only as a candidate.',
@@ -57,6 +57,11 @@ export const WHOLE_RULES = {
     text: "A leader's status names itself. Any other member names nobody, or the leader that it has heard in its present term.",
     source: 'given/whole-raft/host.ts',
     hint: 'When do you forget the leader? Look at a new term, at your own election, and at a leader that steps down.',
+  },
+  keptLeader: {
+    text: 'Once a follower has heard the leader of its term, no message of that term or an older one makes it forget that leader.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'When do you forget the leader? A late request or answer does not show that it is gone.',
   },
   heartbeats: {
     text: 'A leader sends something to each follower at least once in `heartbeatTicks`.',
@@ -131,7 +136,7 @@ export const WHOLE_RULES = {
   followerCommit: {
     text: 'A commit index never decreases, and a follower commits only entries that a leader has committed.',
     source: 'Raft figure 2, "AppendEntries RPC", rule 5',
-    hint: "Up to which index has this request shown that your log equals the leader's? Can a late request lower the result?",
+    hint: "Up to which index has this request shown that your log equals the leader's? Can a late request lower the result? And does a former leader still count answers?",
   },
   commitAtStart: {
     text: 'After a start, the commit index is the index of the snapshot.',
@@ -167,6 +172,11 @@ export const WHOLE_RULES = {
     text: 'A leader sends its newest snapshot, because the disk has no other.',
     source: 'Raft §7',
     hint: 'A snapshot can come from `compact`, from a leader, or from the disk at the start. Do you remember it in all three cases?',
+  },
+  existingSnapshot: {
+    text: 'A leader sends a snapshot only in the place of entries that it has deleted.',
+    source: 'Raft §7',
+    hint: 'When do you choose a snapshot instead of entries? Can repeated refusals take `nextIndex` below 1?',
   },
   simulatedTime: {
     text: 'A Raft has no clock and no timer. Time reaches it only as ticks.',

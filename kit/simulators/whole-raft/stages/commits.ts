@@ -1,5 +1,6 @@
 /** Stage 2, continued. Each scenario tempts a member to commit an entry that can still be lost. */
 import {
+  appendRequest,
   appendResponse,
   deliver,
   elect,
@@ -9,8 +10,9 @@ import {
   keepOnly,
   nextElection,
   overhear,
+  splitLogs,
 } from './steer.ts'
-import { commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader } from './story.ts'
+import { commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader, stepsDown } from './story.ts'
 
 const SHORT_WAIT_MS = ELECTION_TIMEOUT_MS / 2
 
@@ -19,7 +21,7 @@ export const COMMITS: readonly Story[] = [
     name: 'late-answers',
     title: 'does not commit because of late answers',
     scenario:
-      'A leader reaches nobody, and takes a command. Then answers arrive: to its earlier requests, and from the term before.',
+      'A leader reaches nobody, and takes a command. Then answers arrive: to its earlier requests, and from the term before. More arrive when it has stepped down.',
     rule: 'An answer confirms only the entries of its own request, and one from an earlier term confirms nothing.',
     source: 'Raft §5.1, §5.3',
     hint: 'What do you do with an answer whose term is not yours? And which index does an answer confirm?',
@@ -39,6 +41,9 @@ export const COMMITS: readonly Story[] = [
       const old = stage.others('a').map((from) => appendResponse({ from, to: 'a', term: term - 1 }, lastIndex))
       deliver(stage, [...answers, ...old])
       stage.noAgreement('alone', SHORT_WAIT_MS)
+      stepsDown(stage, 'a')
+      const tooLate = stage.others('a').map((from) => appendResponse({ from, to: 'a', term }, lastIndex))
+      deliver(stage, tooLate)
     },
   },
   {
@@ -86,8 +91,11 @@ export const COMMITS: readonly Story[] = [
       stage.propose(leader, 'new')
       const [follower] = stage.others(leader)
       holdBack(stage, (message) => {
-        const hasNewEntry = message.type === 'AppendRequest' && message.entries.some(({ index }) => index >= lastIndex)
-        return hasNewEntry || ![message.from, message.to].includes(follower!)
+        if (![message.from, message.to].includes(follower!)) return true
+        if (message.type !== 'AppendRequest') return false
+        // A leader may need the refusal of a new entry before it sends the old ones.
+        const fits = message.prevLogIndex <= stage.cluster.status(follower!)!.lastIndex
+        return fits && message.entries.some(({ index }) => index >= lastIndex)
       })
       stage.cluster.run(3 * ELECTION_TIMEOUT_MS)
       holdNothing(stage)
@@ -132,24 +140,8 @@ export const COMMITS: readonly Story[] = [
     hint: 'How does the leader find the last index at which both logs agree?',
     maxEntries: 1,
     play(stage) {
-      const { cluster } = stage
-      commit(stage, 'first')
-      const shared = cluster.judge.committed.at(-1)!
-      const old = settledLeader(stage)
-      stage.disconnect(old)
-      proposeMany(stage, old, 'lost', 4)
-      proposeMany(stage, settledLeader(stage), 'kept', 6)
-      commit(stage, 'committed')
-      // The former leader has begun elections, so the successor needs a later term than that.
-      const [successor] = stage.others(old)
-      stage.reconnect(old)
-      elect(stage, successor!)
-      const { term, commitIndex } = cluster.status(successor!)!
-      const request = { type: 'AppendRequest', from: successor!, to: old, term, commitIndex, readRound: 0 } as const
-      const after = (index: number) => ({ prevLogIndex: index, prevLogTerm: cluster.judge.committed[index - 1]!.term })
-      for (const index of [shared.index + 2, shared.index]) {
-        deliver(stage, [{ message: { ...request, ...after(index), entries: [] } }])
-      }
+      const { old, sharedIndex, toOld } = splitLogs(stage)
+      for (const index of [sharedIndex + 2, sharedIndex]) deliver(stage, [appendRequest(stage, toOld, index, 0)])
       // Its requests for votes show whether it has deleted entries without saving that.
       nextElection(stage, old)
       holdNothing(stage)

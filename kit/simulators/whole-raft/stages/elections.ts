@@ -1,6 +1,7 @@
 /** Stage 1. No client asks for anything, and no member restarts. */
 import { TICK_MS, TIMING } from '../../raft/options.ts'
 import { faultyCluster, playUnderFaults } from '../faults.ts'
+import { delayAll } from './steer.ts'
 import {
   anySize,
   ELECTION_TIMEOUT_MS,
@@ -13,6 +14,8 @@ import {
 
 /** An idle cluster may send this many times the messages that its heartbeats and their answers need. */
 const IDLE_FACTOR = 4
+/** A leader that waits for half an election timeout still gets its answers in time. */
+const SLOW_MESSAGE_MS = 0.22 * ELECTION_TIMEOUT_MS
 
 export const ELECTIONS: readonly Story[] = [
   {
@@ -111,6 +114,22 @@ export const ELECTIONS: readonly Story[] = [
       stage.noLeaderFor(30 * ELECTION_TIMEOUT_MS)
       stage.calm()
       settledLeader(stage)
+    },
+  },
+  {
+    name: 'slow-network',
+    title: 'keeps its leader on a slow network',
+    scenario: 'No message is lost, but each answer arrives almost half an election timeout after its request.',
+    rule: 'While a majority is running and connected, it elects a leader, and that leader stays.',
+    source: "Raft §5.6; Ongaro's thesis §6.2",
+    hint: 'How long does your leader wait for answers before it steps down? Does a new leader wait as long?',
+    seeds: 2,
+    play(stage) {
+      delayAll(stage, SLOW_MESSAGE_MS)
+      settledLeader(stage)
+      // The requests of a rival may still be on their way.
+      stage.cluster.run(3 * ELECTION_TIMEOUT_MS)
+      staysLeader(stage, settledLeader(stage), 5 * ELECTION_TIMEOUT_MS)
     },
   },
   {

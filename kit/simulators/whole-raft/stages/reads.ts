@@ -103,7 +103,7 @@ export const READS: readonly Story[] = [
       cluster.read(leader, 'later')
       deliver(stage, late)
       cluster.run(ROUND_TRIP_MS)
-      deliver(stage, heard)
+      deliver(stage, [...heard, ...late])
       holdNothing(stage)
       answers(stage, leader, 'earlier', 'later')
     },
@@ -112,7 +112,7 @@ export const READS: readonly Story[] = [
     name: 'proof-from-earlier-term',
     title: 'confirms no read with the answers to requests of an earlier term',
     scenario:
-      'The requests for several reads are delayed. The leader restarts, is elected again, and gets a read. Only now do the old requests arrive.',
+      'The requests for several reads are delayed. The leader is elected again, and gets a read. Only now do the old requests arrive. Then all this happens again, with a restart before the election.',
     rule: 'A leader that keeps its majority confirms each read in the end.',
     source: "Raft §8; Ongaro's thesis §6.4",
     hint: 'If the requests for a read are lost, which later message asks again?',
@@ -120,21 +120,25 @@ export const READS: readonly Story[] = [
       const { cluster } = stage
       commit(stage, 'first')
       const leader = settledLeader(stage)
-      for (let count = 1; count <= 30; count++) readFrom(stage, leader, `r${count}`)
-      const requests = holdAll(stage)
-      cluster.read(leader, 'forgotten')
-      cluster.run(ROUND_TRIP_MS)
-      stage.crash(leader)
-      stage.restart(leader)
-      elect(stage, leader)
-      holdNothing(stage)
-      commit(stage, 'second')
-      holdBack(stage, ({ from }) => from === leader)
-      cluster.read(leader, 'in the new term')
-      deliver(stage, requests)
-      cluster.run(ROUND_TRIP_MS)
-      holdNothing(stage)
-      answers(stage, leader, 'in the new term')
+      for (const round of ['first', 'second']) {
+        for (let count = 1; count <= 30; count++) readFrom(stage, leader, `${round} ${count}`)
+        const requests = holdAll(stage)
+        cluster.read(leader, `${round} forgotten`)
+        cluster.run(ROUND_TRIP_MS)
+        if (round === 'second') {
+          stage.crash(leader)
+          stage.restart(leader)
+        }
+        elect(stage, leader)
+        holdNothing(stage)
+        commit(stage, `after the ${round} election`)
+        holdBack(stage, ({ from }) => from === leader)
+        cluster.read(leader, `${round} in the new term`)
+        deliver(stage, requests)
+        cluster.run(ROUND_TRIP_MS)
+        holdNothing(stage)
+        answers(stage, leader, `${round} in the new term`)
+      }
     },
   },
   {

@@ -1,6 +1,19 @@
 /** Stage 2. Clients propose commands, and no member restarts. */
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { deliver, elect, holdAll, holdNothing, nextElection, overhear, repeat, voteRequest } from './steer.ts'
+import {
+  appendRequest,
+  askWithEachLog,
+  deliver,
+  elect,
+  heartbeat,
+  holdAll,
+  holdBack,
+  holdNothing,
+  nextElection,
+  overhear,
+  reconnectSilently,
+  repeat,
+} from './steer.ts'
 import { anySize, commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader } from './story.ts'
 
 /** Raft never reads a command. Those of a real cluster are bytes. */
@@ -96,6 +109,44 @@ export const REPLICATION: readonly Story[] = [
     },
   },
   {
+    name: 'repeated-refusals',
+    title: 'is not set back by repeated refusals',
+    scenario: 'A new leader meets a follower with an empty log. The network repeats each of its refusals ten times.',
+    rule: 'A leader sends a follower all that it lacks.',
+    source: 'Raft §5.3',
+    hint: 'How far can `nextIndex` go back? Does a refusal that you have handled already move it again?',
+    play(stage) {
+      stage.disconnect('c')
+      commit(stage, 'first')
+      reconnectSilently(stage, 'c')
+      elect(stage, 'a')
+      const refusals = holdBack(stage, ({ from, type }) => from === 'c' && type === 'AppendResponse')
+      stage.cluster.run(ELECTION_TIMEOUT_MS / 2)
+      holdNothing(stage)
+      const copies = refusals.flatMap((refusal) => Array(10).fill(refusal))
+      deliver(stage, copies)
+      commit(stage, 'last')
+    },
+  },
+  {
+    name: 'any-request-is-heard',
+    title: 'hears its leader in each request, also in one that it refuses',
+    scenario:
+      'For a long time, a follower gets only requests with entries. Later it is a candidate, and gets only requests of the winner that do not fit its log.',
+    rule: 'A member that hears no leader begins an election.',
+    source: 'Raft §5.2',
+    hint: 'Which three events restart the election timer?',
+    play(stage) {
+      commit(stage, 'first')
+      const from = settledLeader(stage)
+      const to = stage.others(from)[0]!
+      holdAll(stage)
+      repeat(stage, [appendRequest(stage, { from, to, term: stage.cluster.status(from)!.term }, 0, 1)])
+      const term = nextElection(stage, to)
+      repeat(stage, [heartbeat({ from, to, term }, { prevLogIndex: 100, prevLogTerm: term })])
+    },
+  },
+  {
     name: 'votes-by-log',
     title: 'votes by the term of the last entry first, and then by the length of the log',
     scenario:
@@ -103,24 +154,7 @@ export const REPLICATION: readonly Story[] = [
     rule: 'A member that hears no leader begins an election, however many candidates it refuses.',
     source: 'Raft §5.4.1',
     hint: 'Which counts first, the term of the last entry or the length of the log?',
-    play(stage) {
-      const { cluster } = stage
-      commit(stage, 'first')
-      elect(stage, 'a')
-      holdNothing(stage)
-      commit(stage, 'second')
-      holdAll(stage)
-      const { index, term } = cluster.judge.committed.at(-1)!
-      const request = (lastLogIndex: number, lastLogTerm: number) =>
-        voteRequest({ from: 'c', to: 'b', term: nextElection(stage, 'b') + 1 }, { lastLogIndex, lastLogTerm })
-      for (const termStep of [-1, 0, 1]) {
-        for (const indexStep of [-1, 0, 1]) {
-          const packet = request(index + indexStep, term + termStep)
-          deliver(stage, [packet, packet])
-        }
-      }
-      repeat(stage, [request(index - 1, term)])
-    },
+    play: askWithEachLog,
   },
 ]
 

@@ -82,6 +82,9 @@ export const RESTARTS: readonly Story[] = [
       deliver(stage, [appendResponse({ from: other, ...next }), voteRequest({ from: other, ...next })])
       restart()
       deliver(stage, [voteRequest({ from: rival, ...next }), voteRequest({ from: other, ...next })])
+      const last = { to: id, term: term + 3 }
+      const outdated = voteRequest({ from: rival, ...last }, { lastLogIndex: 0, lastLogTerm: 0 })
+      deliver(stage, [outdated, voteRequest({ from: other, ...last })])
       holdNothing(stage)
       commit(stage, 'last')
     },

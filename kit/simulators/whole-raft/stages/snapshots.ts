@@ -1,7 +1,17 @@
 /** Stage 5. The host takes snapshots, and deletes the entries that they cover. */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
-import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { deliver, elect, holdAll, holdBack, holdNothing, installSnapshot, nextElection, repeat } from './steer.ts'
+import { CATCH_UP_MS, faultyCluster, playUnderFaults } from '../faults.ts'
+import {
+  deliver,
+  elect,
+  holdAll,
+  holdBack,
+  holdNothing,
+  installSnapshot,
+  nextElection,
+  repeat,
+  splitLogs,
+} from './steer.ts'
 import { anySize, commit, ELECTION_TIMEOUT_MS, proposeMany, readFrom, type Story, settledLeader } from './story.ts'
 
 /** With a snapshot after each entry, the log is often empty. */
@@ -106,7 +116,7 @@ export const SNAPSHOTS: readonly Story[] = [
     name: 'lost-snapshot',
     title: 'goes on after a snapshot or its answer is lost',
     scenario:
-      "A follower needs a snapshot. For a while, all snapshots are lost, and then the follower's confirmations.",
+      "A follower needs a snapshot. For a while, all snapshots are lost, and then the follower's confirmations. These arrive after a read has begun.",
     rule: 'A leader tries again until its follower has the snapshot, and has said so.',
     source: 'Raft §7, figure 13',
     hint: 'When does the leader send a snapshot again? What does a follower answer to a snapshot that it has already?',
@@ -124,8 +134,18 @@ export const SNAPSHOTS: readonly Story[] = [
       stage.restart(follower!)
       holdBack(stage, ({ type }) => type === 'InstallSnapshot')
       stage.cluster.run(10 * ELECTION_TIMEOUT_MS)
-      holdBack(stage, (message) => message.from === follower && message.type === 'AppendResponse' && message.accepted)
+      const late = holdBack(
+        stage,
+        (message) => message.from === follower && message.type === 'AppendResponse' && message.accepted,
+      )
+      // A new command could cause a newer snapshot, which would hide that the leader has given up.
+      const hasSnapshot = stage.waitFor(() => stage.cluster.applied(follower!).includes('x1'), CATCH_UP_MS)
+      stage.check(hasSnapshot, `Snapshots are no longer lost, but ${follower} has not installed one.`)
       stage.cluster.run(10 * ELECTION_TIMEOUT_MS)
+      const leader = settledLeader(stage)
+      holdAll(stage)
+      stage.cluster.read(leader, 'after the confirmations')
+      deliver(stage, late)
       holdNothing(stage)
       commit(stage, 'last')
     },
@@ -195,21 +215,13 @@ export const SNAPSHOTS: readonly Story[] = [
     hint: 'Does a long log prove that a follower has what the snapshot covers?',
     play(stage) {
       const { cluster } = stage
-      commit(stage, 'first')
-      const sharedIndex = cluster.judge.committed.length
-      const old = settledLeader(stage)
-      stage.disconnect(old)
-      proposeMany(stage, old, 'lost', 10)
-      commit(stage, 'kept')
-      const [from] = stage.others(old) as [MemberId]
-      stage.reconnect(old)
-      elect(stage, from)
-      const { term, commitIndex } = cluster.status(from)!
-      for (const index of [sharedIndex, commitIndex])
-        deliver(stage, [installSnapshot(stage, { from, to: old, term }, index)])
+      const { old, sharedIndex, toOld } = splitLogs(stage)
+      for (const index of [sharedIndex, cluster.judge.committed.length]) {
+        deliver(stage, [installSnapshot(stage, toOld, index)])
+      }
       // Its requests for votes show which entries it has kept.
       nextElection(stage, old)
-      stage.check(cluster.applied(old).includes('kept'), `${old} has not installed the snapshot.`)
+      stage.check(cluster.applied(old).includes('committed'), `${old} has not installed the snapshot.`)
       holdNothing(stage)
       commit(stage, 'last')
     },
@@ -232,19 +244,20 @@ export const SNAPSHOTS: readonly Story[] = [
       commit(stage, 'last')
     },
   },
-  {
-    name: 'snapshots-under-faults',
-    title: 'keeps every rule while snapshots are lost, late and repeated',
-    scenario:
-      'All faults of the earlier stages come together, and the members take a snapshot every few entries. Then the faults end.',
-    rule: 'When the faults have ended, all members apply a new command.',
-    source: 'Raft §7, figure 13',
-    hint: 'Which follower is stuck? What does it answer to a snapshot that it does not need, or to entries that its snapshot covers?',
-    seeds: 30,
-    stage: (seed) => faultyCluster(seed, 5),
-    play(stage) {
-      playUnderFaults(stage, 5)
-      commit(stage, 'last')
-    },
-  },
 ]
+
+export const SNAPSHOTS_UNDER_FAULTS: Story = {
+  name: 'snapshots-under-faults',
+  title: 'keeps every rule while snapshots are lost, late and repeated',
+  scenario:
+    'All faults of the earlier stages come together, and the members take a snapshot every few entries. Then the faults end.',
+  rule: 'When the faults have ended, all members apply a new command.',
+  source: 'Raft §7, figure 13',
+  hint: 'Which follower is stuck? What does it answer to a snapshot that it does not need, or to entries that its snapshot covers?',
+  seeds: 30,
+  stage: (seed) => faultyCluster(seed, 5),
+  play(stage) {
+    playUnderFaults(stage, 5)
+    commit(stage, 'last')
+  },
+}

@@ -8,7 +8,7 @@ import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
 import { TICK_MS } from '../../raft/options.ts'
 import type { RaftStage } from '../../raft/stage.ts'
 import type { Packet } from '../../raft/world.ts'
-import { ELECTION_TIMEOUT_MS } from './story.ts'
+import { commit, ELECTION_TIMEOUT_MS, proposeMany, settledLeader } from './story.ts'
 
 /** A member with such a clock reaches each term before the others do. */
 const FAST_CLOCK = 3
@@ -27,6 +27,21 @@ export function holdAll(stage: RaftStage): Packet[] {
 
 export function holdNothing({ cluster }: RaftStage): void {
   cluster.intercept = undefined
+}
+
+/** Afterwards, all messages are held back. Those that are still on their way get lost, or they could repair its log. */
+export function reconnectSilently(stage: RaftStage, id: MemberId): void {
+  holdAll(stage)
+  stage.cluster.run(TICK_MS)
+  stage.reconnect(id)
+}
+
+/** From now on, each message takes this long. */
+export function delayAll({ cluster }: RaftStage, delayMs: number): void {
+  cluster.intercept = (packet) => {
+    cluster.plan(delayMs, () => cluster.deliver(packet))
+    return true
+  }
 }
 
 /** Only the messages between these members arrive. */
@@ -74,6 +89,55 @@ export function nextElection(stage: RaftStage, id: MemberId): number {
   return status().term
 }
 
+/** Makes a member the follower of b, in a term of which no other member has heard. */
+export function follow(stage: RaftStage, id: MemberId): void {
+  deliver(stage, [heartbeat({ from: 'b', to: id, term: nextElection(stage, id) + 1 })])
+}
+
+/**
+ * Leaves a former leader with ten entries that were never committed, where its successor has committed others. Both logs
+ * are equal up to `sharedIndex`. Afterwards, all messages are held back.
+ */
+export function splitLogs(stage: RaftStage) {
+  const { cluster } = stage
+  commit(stage, 'first')
+  commit(stage, 'second')
+  const sharedIndex = cluster.judge.committed.length
+  const old = settledLeader(stage)
+  stage.disconnect(old)
+  proposeMany(stage, old, 'lost', 10)
+  proposeMany(stage, settledLeader(stage), 'kept', 5)
+  commit(stage, 'committed')
+  reconnectSilently(stage, old)
+  // The former leader has begun elections, so the successor needs a later term than that.
+  const successor = stage.others(old)[0]!
+  elect(stage, successor)
+  const toOld = { from: successor, to: old, term: cluster.status(successor)!.term }
+  return { old, sharedIndex, toOld }
+}
+
+/**
+ * Candidates with shorter, longer, older and newer logs ask b for its vote, each in a new term, and each twice. Then an
+ * outdated one asks again and again.
+ */
+export function askWithEachLog(stage: RaftStage): void {
+  commit(stage, 'first')
+  elect(stage, 'a')
+  holdNothing(stage)
+  commit(stage, 'second')
+  holdAll(stage)
+  const { index, term } = stage.cluster.judge.committed.at(-1)!
+  const request = (lastLogIndex: number, lastLogTerm: number) =>
+    voteRequest({ from: 'c', to: 'b', term: nextElection(stage, 'b') + 1 }, { lastLogIndex, lastLogTerm })
+  for (const termStep of [-1, 0, 1]) {
+    for (const indexStep of [-1, 0, 1]) {
+      const packet = request(index + indexStep, term + termStep)
+      deliver(stage, [packet, packet])
+    }
+  }
+  repeat(stage, [request(index - 1, term)])
+}
+
 /** The messages arrive again and again, for longer than any election timeout. */
 export function repeat(stage: RaftStage, packets: readonly Packet[]): void {
   for (let ms = 0; ms < 3 * ELECTION_TIMEOUT_MS; ms += 3 * TICK_MS) {
@@ -93,9 +157,20 @@ export function voteResponse(envelope: Envelope, granted: boolean): Packet {
   return { message: { type: 'VoteResponse', ...envelope, granted } }
 }
 
-export function heartbeat(envelope: Envelope): Packet {
-  const fields = { prevLogIndex: 0, prevLogTerm: 0, entries: [], commitIndex: 0, readRound: 0 }
+export function heartbeat(envelope: Envelope, previous = { prevLogIndex: 0, prevLogTerm: 0 }): Packet {
+  const fields = { ...previous, entries: [], commitIndex: 0, readRound: 0 }
   return { message: { type: 'AppendRequest', ...envelope, ...fields } }
+}
+
+/** It has `count` of the committed entries, and the commit index of its sender. */
+export function appendRequest({ cluster }: RaftStage, envelope: Envelope, prevLogIndex: number, count: number): Packet {
+  const { committed } = cluster.judge
+  const prevLogTerm = committed[prevLogIndex - 1]?.term ?? 0
+  const entries = committed.slice(prevLogIndex, prevLogIndex + count)
+  const { commitIndex } = cluster.status(envelope.from)!
+  return {
+    message: { type: 'AppendRequest', ...envelope, prevLogIndex, prevLogTerm, entries, commitIndex, readRound: 0 },
+  }
 }
 
 /** Without `matchIndex`, it is a refusal. */

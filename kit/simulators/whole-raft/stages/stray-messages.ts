@@ -1,10 +1,10 @@
 /** Stage 1, continued. Each scenario hands a member a late, repeated or surprising message at the worst moment. */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
-import type { RaftStage } from '../../raft/stage.ts'
 import {
   appendResponse,
   deliver,
   elect,
+  follow,
   heartbeat,
   holdAll,
   holdNothing,
@@ -20,13 +20,6 @@ type Envelope = Parameters<typeof heartbeat>[0]
 
 const EACH_TYPE = [heartbeat, voteRequest, (envelope: Envelope) => voteResponse(envelope, false), appendResponse]
 
-/** Each brings a member into a role, while it hears no other. */
-const ROLES: readonly ((stage: RaftStage, id: MemberId) => void)[] = [
-  (stage, id) => deliver(stage, [heartbeat({ from: 'b', to: id, term: nextElection(stage, id) + 1 })]),
-  nextElection,
-  elect,
-]
-
 export const STRAY_MESSAGES: readonly Story[] = [
   {
     name: 'terms-in-each-role',
@@ -39,7 +32,7 @@ export const STRAY_MESSAGES: readonly Story[] = [
     play(stage) {
       holdAll(stage)
       nextElection(stage, 'a')
-      for (const takeRole of ROLES) {
+      for (const takeRole of [follow, nextElection, elect]) {
         for (const create of EACH_TYPE) {
           takeRole(stage, 'a')
           const { term } = stage.cluster.status('a')!
@@ -55,12 +48,14 @@ export const STRAY_MESSAGES: readonly Story[] = [
     name: 'scattered-votes',
     title: 'counts each voter once, and only in its term',
     scenario:
-      'A candidate of four members gets one vote in each election, but several times. The other answers are refusals, or a term late.',
+      'A candidate of four members gets one vote in each election, but several times. The other answers are refusals, or a term late. Then two candidates get one vote each.',
     rule: 'A candidate without a majority begins another election.',
     source: 'Raft §5.2',
     hint: 'What happens to a candidate whose election nobody wins?',
     stage: { members: 4 },
     play(stage) {
+      // Only a and b become candidates.
+      for (const id of ['c', 'd']) stage.cluster.setClockSpeed(id, 0.01)
       holdAll(stage)
       nextElection(stage, 'a')
       for (const voter of stage.others('a')) {
@@ -73,6 +68,10 @@ export const STRAY_MESSAGES: readonly Story[] = [
         ]
         deliver(stage, [...answers, ...answers, ...answers])
       }
+      repeat(stage, [voteResponse({ from: 'b', to: 'a', term: nextElection(stage, 'a') }, true)])
+      const voteFor = (to: MemberId, from: MemberId) =>
+        voteResponse({ from, to, term: stage.cluster.status(to)!.term }, true)
+      deliver(stage, [voteFor('a', 'c'), voteFor('b', 'd')])
     },
   },
   {
@@ -126,7 +125,7 @@ export const STRAY_MESSAGES: readonly Story[] = [
     name: 'late-signs-of-life',
     title: 'is not kept in office by late answers',
     scenario:
-      'A leader hears only one of four followers, and answers from the term before. When it has stepped down, the votes of its election arrive again.',
+      'A leader hears only one of four followers, and answers from the term before. When it has stepped down, the votes of its election arrive again, and the request of a rival.',
     rule: `A leader without answers from a majority steps down within ${STEP_DOWN_TIMEOUTS} times \`electionTicks\`.`,
     source: "Ongaro's thesis §6.2",
     hint: 'Do you count answers or members? And does an answer from an earlier term show that its sender follows you?',
@@ -139,11 +138,12 @@ export const STRAY_MESSAGES: readonly Story[] = [
       const { term } = stage.cluster.status(leader)!
       const others = stage.others(leader)
       const old = others.map((from) => appendResponse({ from, to: leader, term: term - 1 }, 0))
-      stepsDown(stage, leader, () => deliver(stage, [...old, appendResponse({ from: follower, to: leader, term }, 0)]))
-      deliver(
-        stage,
-        others.map((from) => voteResponse({ from, to: leader, term }, true)),
+      const fromFollower = { from: follower, to: leader, term }
+      stepsDown(stage, leader, () =>
+        deliver(stage, [...old, appendResponse(fromFollower, 0), voteResponse(fromFollower, true)]),
       )
+      const votes = others.map((from) => voteResponse({ from, to: leader, term }, true))
+      deliver(stage, [...votes, voteRequest(fromFollower)])
       holdNothing(stage)
       settledLeader(stage)
     },
