@@ -13,10 +13,11 @@ const FAULTS: readonly TraceEvent['kind'][] = ['crash', 'partition', 'heal']
 interface Paragraph {
   readonly atMs: number
   readonly lines: readonly string[]
+  readonly isRepeated?: boolean
 }
 
 /**
- * The last turn is always told. A turn that is repeated, such as a heartbeat, is told only at its last time.
+ * The last turn is always told. A turn that is repeated, such as a heartbeat, is told only at its last time, with a mark.
  *
  * @param trace without it, the lines tell no faults
  */
@@ -35,15 +36,16 @@ export function lastEvents(turns: readonly SeenTurn[], trace?: RaftTrace): strin
   const told = new Map<string, Paragraph>()
   for (const paragraph of [...faults, ...paragraphs].sort((a, b) => a.atMs - b.atMs)) {
     const text = paragraph.lines.join().replace(/readRound \d+/g, '')
-    told.delete(text)
-    told.set(text, paragraph)
+    const isRepeated = told.delete(text)
+    told.set(text, { ...paragraph, isRepeated })
   }
   return lastThatFit([...told.values()].map(linesOf))
 }
 
-function linesOf({ atMs, lines: [first, ...rest] }: Paragraph): string[] {
+function linesOf({ atMs, lines: [first, ...rest], isRepeated }: Paragraph): string[] {
   const time = `${(atMs / 1000).toFixed(3)} s  `
-  return [time + first, ...rest.map((line) => `${' '.repeat(time.length)}→ ${line}`)]
+  const mark = isRepeated ? ' (repeated)' : ''
+  return [time + first + mark, ...rest.map((line) => `${' '.repeat(time.length)}→ ${line}`)]
 }
 
 function lastThatFit(paragraphs: readonly string[][]): string[] {

@@ -61,6 +61,12 @@ it('shows the number that has misled a leader', async () => {
   expect(String(error)).toMatch(/accepted false, .*conflict \d+@0, readRound 63\n +→ confirmRead/)
 })
 
+it('marks an input that it shows only at its last time', async () => {
+  const start = await ourRaftWith('heard < this.#majority', 'heard < 2')
+  const { error } = playWholeRaft(scenario('deaf-leader'), 1, start)
+  expect(String(error)).toMatch(/gets a tick \(repeated\)\n +→ send AppendRequest/)
+})
+
 it('repeats a run of a Raft that uses Math.random', async () => {
   const start = await ourRaftWith('random() * electionTicks', 'Math.random() * electionTicks')
   const play = () => playWholeRaft(scenario('leader-cut-off'), 1, start)
