@@ -2726,6 +2726,14 @@
   find: "if (lastLogTerm !== this.#lastTerm) return lastLogTerm > this.#lastTerm"
   replace: "void lastLogTerm"
 - step: "1.15"
+  name: votes-by-commit-index
+  mistake: Compares a candidate's last index with its own commit index.
+  source: Raft §5.4.1
+  caughtBy: "Stage 2 of 5, replication and commit: votes by the term of the last entry first, and then by the length of the log"
+  file: whole-raft.ts
+  find: "return lastLogIndex >= this.#lastIndex"
+  replace: "return lastLogIndex >= this.#commitIndex"
+- step: "1.15"
   name: needs-later-and-longer-log
   mistake: Refuses a candidate with a later term if its log is shorter.
   source: Jon Gjengset, Students' Guide to Raft

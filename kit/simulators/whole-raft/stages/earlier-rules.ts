@@ -45,7 +45,7 @@ export const EARLIER_RULES: readonly Story[] = [
     name: 'votes-by-snapshot',
     title: 'votes by its snapshot when its log is empty',
     scenario:
-      'A snapshot covers all entries of a follower. It is asked by candidates whose logs are longer, shorter, older and newer.',
+      'A snapshot covers all entries of a follower. It is asked by candidates whose logs are longer, shorter, older and newer. Then a former leader is asked by a candidate that lacks its last entry.',
     rule: 'A member that hears no leader begins an election, however many candidates it refuses.',
     source: 'Raft §5.4.1, §7',
     hint: 'What are the index and the term of the last entry, if the log is empty?',

@@ -150,7 +150,7 @@ export const REPLICATION: readonly Story[] = [
     name: 'votes-by-log',
     title: 'votes by the term of the last entry first, and then by the length of the log',
     scenario:
-      'A follower has entries of two terms. It is asked by candidates whose logs are longer, shorter, older and newer, and each asks twice.',
+      'A follower has entries of two terms. It is asked by candidates whose logs are longer, shorter, older and newer, and each asks twice. Then a former leader is asked by a candidate that lacks its last entry, which is not committed.',
     rule: 'A member that hears no leader begins an election, however many candidates it refuses.',
     source: 'Raft §5.4.1',
     hint: 'Which counts first, the term of the last entry or the length of the log?',

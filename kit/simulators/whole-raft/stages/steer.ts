@@ -118,7 +118,7 @@ export function splitLogs(stage: RaftStage) {
 
 /**
  * Candidates with shorter, longer, older and newer logs ask b for its vote, each in a new term, and each twice. Then an
- * outdated one asks again and again.
+ * outdated one asks again and again. At last, a candidate with only the committed entries asks a, which has one more.
  */
 export function askWithEachLog(stage: RaftStage): void {
   commit(stage, 'first')
@@ -126,6 +126,7 @@ export function askWithEachLog(stage: RaftStage): void {
   holdNothing(stage)
   commit(stage, 'second')
   holdAll(stage)
+  stage.propose('a', 'alone')
   const { index, term } = stage.cluster.judge.committed.at(-1)!
   const request = (lastLogIndex: number, lastLogTerm: number) =>
     voteRequest({ from: 'c', to: 'b', term: nextElection(stage, 'b') + 1 }, { lastLogIndex, lastLogTerm })
@@ -136,6 +137,8 @@ export function askWithEachLog(stage: RaftStage): void {
     }
   }
   repeat(stage, [request(index - 1, term)])
+  const toA = { from: 'c', to: 'a', term: nextElection(stage, 'a') + 1 }
+  deliver(stage, [voteRequest(toA, { lastLogIndex: index, lastLogTerm: term })])
 }
 
 /** The messages arrive again and again, for longer than any election timeout. */
