@@ -90,7 +90,13 @@ export const WHOLE_PROMISES: Readonly<Record<string, WholePromises>> = {
       shows: { [PODS]: [rows([3, /1\/1 +Running +0 /]), rows([3, /1\/1 +Running +1 /])], [VISIT]: VERSION_1 },
     },
     mistake: replacing('sandboxes.find(({ isRunning }) => isRunning)', 'sandboxes.at(-1)'),
-    harm: { shows: { [PODS]: rows([3, /0\/1 /], [3, /shop-/]), [VISIT]: /refused/ } },
+    harm: {
+      shows: {
+        [PODS]: rows([3, /0\/1 /], [3, /shop-/]),
+        [VISIT]: /refused/,
+        'npm run cluster -- logs': /the sandbox \S+ is not running/,
+      },
+    },
   },
   '6.14': {
     experiment: {

@@ -1,5 +1,6 @@
 /** The small kubelet's runtime in a cluster takes what the runtime of its step's tests takes. */
 import { expect, it, vi } from 'vitest'
+import type { PodSandbox } from '#kit/contracts/cri.ts'
 import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
 import { createCluster } from '#simulation/cluster.ts'
 
@@ -13,4 +14,15 @@ it.each([
   const stopContainer = vi.fn(async () => {})
   await smallRuntime({ ...cri, stopContainer }, podCidr, cluster.clock).stopContainer('web', given)
   expect(stopContainer).toHaveBeenCalledWith('web', handedOn)
+})
+
+it('creates no container in a sandbox that has stopped', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false })
+  const { runtime: cri, podCidr } = cluster.nodes[0]!
+  const metadata = { name: 'web', namespace: 'default', uid: 'web', attempt: 0 }
+  const podSandboxStatus = async () => ({ id: 'old', metadata, state: 'SANDBOX_NOTREADY' }) as PodSandbox
+  const createContainer = vi.fn(async () => 'new')
+  const runtime = smallRuntime({ ...cri, podSandboxStatus, createContainer }, podCidr, cluster.clock)
+  await expect(runtime.createContainer('old', { name: 'web' })).rejects.toThrow('the sandbox old is not running')
+  expect(createContainer).not.toHaveBeenCalled()
 })

@@ -105,6 +105,8 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
       const found = await cri.podSandboxStatus(sandboxId)
       if (!found) throw new Error(`no such sandbox: ${sandboxId}`)
       const fail = (error: unknown) => noteFailure(`${found.metadata.uid}/${name}`, 'CreateContainerError', error)
+      // Docker would create a container that can never start, and one more at each new try.
+      if (found.state !== 'SANDBOX_READY') fail(new Error(`the sandbox ${sandboxId} is not running`))
       await ensureImage(spec).catch(fail)
       const sandbox = configOf(found)
       const attempt = nextAttempt(await runsOf(found.metadata.uid, name))
