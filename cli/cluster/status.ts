@@ -20,6 +20,7 @@ import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { listed } from '#kit/counted.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { alignColumns } from '#terminal/layout.ts'
 import { paint } from '#terminal/stdout-paint.ts'
@@ -142,12 +143,12 @@ function statusTable(name: string, state: ClusterState): string {
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
   const heldBack = heldBackLabs(state)
   const own = parseMine(state.mine).filter((lab) => !heldBack.includes(lab))
-  const source =
-    own.length > 0 ? `labs ${own.join(',')} from labs/, the others from solutions/` : 'all labs from solutions/'
-  const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
+  const nameLabs = (labs: readonly unknown[]) => `${labs.length === 1 ? 'lab' : 'labs'} ${listed(labs.map(String))}`
+  const source = own.length > 0 ? `your code for ${nameLabs(own)}` : 'our solutions for all labs'
+  const small = state.small ? `the small components of ${nameLabs(state.small)}, ` : ''
   const raft = state.wholeRaft ? 'the Raft of step 1.15, ' : ''
   const place = state.container ? `, in the container ${state.container}` : ''
-  const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${raft}${source}${place}`
+  const heading = `Cluster "${name}", running since ${state.startedAt}, with ${small}${raft}${source}${place}`
   return `${heading}\n\n${table}${restartNote(name, state)}`
 }
 
