@@ -2302,6 +2302,13 @@
   file: small-deployments.ts
   find: "const { client } = context"
   replace: "context = { ...context, signal: new AbortController().signal }\n  const { client } = context"
+- step: "4.20"
+  name: misses-a-count-of-zero
+  mistake: Takes a missing readyReplicas for a difference, so a Deployment without ready pods is written in every pass.
+  caughtBy: without pods comes to rest
+  file: small-deployments.ts
+  find: "hasFields(deployment.status, status)"
+  replace: "(hasFields(deployment.status, status) && deployment.status?.readyReplicas === ready)"
 - step: "4.18"
   name: any-condition-means-ready
   mistake: Takes a pod for ready if any of its conditions is True.
@@ -2508,6 +2515,13 @@
   file: small-controllers.ts
   find: "const selector = service.spec?.selector ?? {}"
   replace: "const selector = service.spec?.selector ?? {}\n    if (!service.metadata.generation) return"
+- step: "4.18"
+  name: misses-a-count-of-zero
+  mistake: Takes a missing readyReplicas for a difference, so a ReplicaSet without ready pods is written in every pass.
+  caughtBy: for what is empty
+  file: small-controllers.ts
+  find: "hasFields(set.status, status)"
+  replace: "(hasFields(set.status, status) && set.status?.readyReplicas === readyReplicas)"
 - step: "4.1"
   name: empty-list-has-no-version
   hint: InformerStore.replace

@@ -751,8 +751,8 @@ steps:
     tests: [tests/step-18-small-controllers.test.ts]
     changed:
       2.1.0: >-
-        The tests' API server now fills in defaults and validates, as a cluster does. Code that compares a slice with
-        what it has sent by JSON text now writes at rest. Compare with `hasFields`.
+        The tests' API server now fills in defaults and validates, as a cluster does. So a stored slice or status can
+        differ from what you have sent. Compare them with `hasFields`.
     hints:
       stage 1:
         question: >-
@@ -891,6 +891,9 @@ steps:
     files: [small-deployments.ts]
     size: { functions: 1, lines: 62 }
     tests: [tests/step-20-small-deployments.test.ts]
+    changed:
+      2.1.0: >-
+        The tests' API server now leaves out counts of 0, as a cluster does. So compare a status with `hasFields`.
     hints:
       stage 1:
         question: >-

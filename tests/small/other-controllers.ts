@@ -3,6 +3,7 @@
  * five seconds. They patch, their slices have generated names and only ready endpoints, and they time a node's silence
  * with the clock. They write only the fields that the guide names.
  */
+import { hasFields } from '#kit/api/has-fields.ts'
 import type { EndpointSlice, Lease, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
 import { controllerOf } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
@@ -32,7 +33,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       const own = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid && hasNotEnded(pod))
       const pod = { ...template, metadata: { ...template?.metadata, ...childOf(resources.replicaSets, set) } }
       const status = { replicas: own.length, readyReplicas: own.filter(isReady).length }
-      const isCurrent = set.status?.replicas === status.replicas && set.status.readyReplicas === status.readyReplicas
+      const isCurrent = hasFields(set.status, status)
       const writes = [
         ...Array.from({ length: replicas - own.length }, () => client.create(resources.pods, pod)),
         ...own.slice(replicas).map((surplus) => remove(resources.pods, surplus)),

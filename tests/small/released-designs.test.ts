@@ -28,6 +28,7 @@ describe('the released controllers', () =>
     'one node that fails does not stop the others': 'A failure with one object never stops the others',
     'a node can die before its first heartbeat': 'A node counts as dead after 30 to 90 seconds without a heartbeat',
     'at rest, nothing is written': 'At rest, nothing is written',
+    'at rest, nothing is written for what is empty': 'At rest, nothing is written',
     'a restart leaves the slices alone': 'At rest, nothing is written',
     'a dead node is given up only once': 'At rest, nothing is written',
     'a new pod with an old name is not deleted': PRECONDITION,

@@ -3,7 +3,7 @@
  * was last told. If something does not happen, this says what has happened instead.
  */
 
-/** The stack of a call that the learner's code has made. It is taken only while a lesson watches the scene. */
+/** The stack of a call that the learner's code has made. It is taken only while a lesson watches, or after the abort. */
 export type Caller = string | undefined
 
 export interface Writes {

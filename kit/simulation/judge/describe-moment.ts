@@ -28,6 +28,8 @@ export interface SentWrite {
   readonly atMs: number
   /** Why the API server has refused the write, if it has. */
   refusal?: string
+  /** For a needless write: the part of the stored object that it is about. */
+  readonly stored?: unknown
 }
 
 const SHOWN_OBJECTS = 8
@@ -69,13 +71,25 @@ const FIELDS: Readonly<Record<string, (object: never) => Fields>> = {
   }),
 }
 
-export function describeLastWrite({ request, body, atMs, refusal }: SentWrite): string {
-  const json = JSON.stringify(body, (field, value) => (UNCHANGING.includes(field) ? undefined : value)) ?? ''
+export function describeLastWrite({ request, body, atMs, refusal, stored }: SentWrite): string {
+  const lines = [
+    request,
+    shortJson(body),
+    refusal && `It was refused. ${refusal}`,
+    stored && `The API server already has, in its own form: ${shortJson(stored)}`,
+  ]
+  return [`Your last write until then, at ${seconds(atMs)}:`, ...lines.filter(Boolean)].join('\n')
+}
+
+export function describeDroppedFields(fields: ReadonlySet<string>): string {
+  return ['The API server has dropped fields of your writes. Are they misspelt?', ...fields].join('\n- ')
+}
+
+function shortJson(value: unknown): string {
+  const json = JSON.stringify(value, (field, part) => (UNCHANGING.includes(field) ? undefined : part)) ?? ''
   // A status comes last, so the middle is left out.
   const half = MAX_BODY_LENGTH / 2
-  const shown = json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json
-  const lines = [request, shown, refusal && `It was refused. ${refusal}`].filter(Boolean)
-  return [`Your last write until then, at ${seconds(atMs)}:`, ...lines].join('\n')
+  return json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json
 }
 
 /** The objects that the finding names come first. @param told what lists and watch events have shown */

@@ -87,6 +87,7 @@ export function describeCall({ method, path, query, caller }: JudgedCall): SeenR
 /** "create the binding of Pod web-1" */
 export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
   const kind = String(resource?.kind)
+  if (verb === 'list' || verb === 'watch') return `${verb} ${resource?.plural}`
   const object = name ? `${kind} ${name}` : `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`
   return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
 }
@@ -159,8 +160,10 @@ export class FakeApiServer implements ApiServer {
     } catch (error) {
       if (error instanceof StatusError) {
         write.refusal = `${error.reason}: ${error.message}`
-        const refuses = `refuses to ${sentenceOf(describeCall(call))}. ${write.refusal}`
-        this.#judge.record(`the API server ${refuses}`)
+        const request = describeCall(call)
+        const refuses = `refuses to ${sentenceOf(request)}. ${write.refusal}`
+        const findsNothing = request.verb === 'get' && hasReason(error, 'NotFound')
+        this.#judge.record(findsNothing ? `you ${sentenceOf(request)}: NotFound` : `the API server ${refuses}`)
         // Such a request is wrong whatever the cache says, so a second try cannot help.
         if (hasReason(error, 'Invalid', 'BadRequest')) this.#judge.report(`The API server ${refuses}`, call.caller)
       } else {
@@ -180,7 +183,7 @@ export class FakeApiServer implements ApiServer {
     const info = parseRequestInfo(requestOf(call, {}))
     const { rules, advice } = this.permissions
     if (rules.some((rule) => ruleAllows(rule, info))) return
-    const forbidden = `You have asked to ${sentenceOf(request)}, which a cluster forbids your component.`
+    const forbidden = `In a cluster, your component is not allowed to ${sentenceOf(request)}.`
     this.#judge.report(`${forbidden} ${advice}`, call.caller)
   }
 

@@ -18,7 +18,7 @@ import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 import { describeChange } from './describe-change.ts'
-import { describeLastWrite, describeObjects } from './describe-moment.ts'
+import { describeDroppedFields, describeLastWrite, describeObjects } from './describe-moment.ts'
 import { asSentWrite, FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
 import { about, type FullFinding } from './finding.ts'
@@ -269,7 +269,8 @@ export class FakeCluster implements SimulatedTime {
       const write = fresh.find((request) => isWrite(request) && !except.includes(request.resource!))
       if (!write) return undefined
       // The report shows this write, although it has not arrived yet.
-      this.server.lastWrite = asSentWrite(this.#connection.calls[this.requests.indexOf(write)]!, this.elapsedMs)
+      const call = this.#connection.calls[this.requests.indexOf(write)]!
+      this.server.lastWrite = { ...asSentWrite(call, this.elapsedMs), stored: this.#storedPartOf(write) }
       this.judge.record(`you send a request to ${sentenceOf(write)}`)
       this.judge.report(`Nothing has changed, but you send a request to ${sentenceOf(write)}.`, write.caller)
       return undefined
@@ -293,12 +294,26 @@ export class FakeCluster implements SimulatedTime {
     const stored = kinds.flatMap((kind) => this.list<ApiObject>(kind))
     const told = kinds.flatMap((kind) => this.told.list<ApiObject>(kind))
     const { lastWrite } = this.server
-    return [describeObjects(finding, stored, told), ...(lastWrite ? [describeLastWrite(lastWrite)] : [])]
+    const { droppedFields } = this.#store
+    return [
+      ...(droppedFields.size > 0 ? [describeDroppedFields(droppedFields)] : []),
+      ...(stored.length + told.length > 0 ? [describeObjects(finding, stored, told)] : []),
+      ...(lastWrite ? [describeLastWrite(lastWrite)] : []),
+    ]
   }
 
   /** The timeline's sentence for a write. A world can shorten those that its component often makes. */
   protected describe(write: Write): string {
     return describeChange(write)
+  }
+
+  /** What an update would replace. */
+  #storedPartOf({ verb, resource, namespace, name = '', subresource }: SeenRequest): unknown {
+    if (verb !== 'update' || !resource) return undefined
+    const object = this.get<ApiObject>(resource, namespace ? `${namespace}/${name}` : name)
+    if (!object) return undefined
+    const { apiVersion, kind, metadata, status, ...content } = object
+    return subresource === 'status' ? { status } : content
   }
 
   #record({ resource, type, object, previous: before, revision }: HistoryEntry): void {

@@ -97,7 +97,7 @@ export class Judge {
 
   /** For a seam, at the moment when the learner's code calls it. */
   caller(): Caller {
-    return this.onMoment && new Error().stack
+    return this.onMoment || this.hasAborted ? new Error().stack : undefined
   }
 
   /** Carries out the effect of a call. A problem that is reported meanwhile belongs to this call. */
@@ -236,7 +236,7 @@ export class Judge {
   #failure(): Error {
     const thrown = this.#thrown
     if (isNotImplemented(thrown)) return thrown
-    const { message, atMs, missingSinceMs = -1 } = this.#problem!
+    const { message, atMs, caller, missingSinceMs = -1 } = this.#problem!
     const { startedMs, lastCallMs, returnedMs } = this.activity
     const isSilent = startedMs !== undefined && lastCallMs <= missingSinceMs
     const threw = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
@@ -251,8 +251,9 @@ export class Judge {
     const failure = new Error(parts.join('\n\n'))
     failure.name = 'AssertionError'
     // The report finds the learner's line in the stack. Each browser begins a frame in its own way.
-    const frames =
-      thrown instanceof Error ? (thrown.stack ?? '').split('\n').filter((line) => /:\d+:\d+\)?$/.test(line)) : []
+    const lateCall = this.hasAborted ? caller : undefined
+    const stack = (thrown instanceof Error ? thrown.stack : lateCall) ?? ''
+    const frames = stack.split('\n').filter((line) => /:\d+:\d+\)?$/.test(line))
     if (frames.length > 0) failure.stack = [`AssertionError: ${failure.message}`, ...frames].join('\n')
     return failure
   }

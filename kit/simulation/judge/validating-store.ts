@@ -27,6 +27,8 @@ export class ValidatingStore extends SimStore {
   isServing = false
   /** While this is true, a scene's objects are stored as it writes them. */
   skipsDefaults = false
+  /** What the learner's code has written in vain: 'EndpointSlice: unknown field "endpoint"'. */
+  readonly droppedFields = new Set<string>()
 
   override update(resource: string, namespace: string | undefined, name: string, next: ApiObject, part: string) {
     if (this.skipsDefaults) return super.update(resource, namespace, name, next, part)
@@ -58,7 +60,10 @@ export class ValidatingStore extends SimStore {
 
   #decode({ resource }: KindRow, object: ApiObject): ApiObject {
     if (!this.isServing) return decodeObject(resource, object).object
-    return decodeBody({ decode: decodeObject }, resource, object, { dryRun: false, fieldValidation: 'Ignore' }).draft
+    const options = { dryRun: false, fieldValidation: 'Warn' } as const
+    const { draft, warnings } = decodeBody({ decode: decodeObject }, resource, object, options)
+    for (const warning of warnings) this.droppedFields.add(`${resource.kind}: ${warning.replace(/\[\d+\]/g, '[]')}`)
+    return draft
   }
 }
 

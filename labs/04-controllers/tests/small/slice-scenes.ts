@@ -175,6 +175,25 @@ export function sliceScenes(scene: DefineScene): Scene[] {
         await world.rightSlices()
       },
     }),
+    scene('at rest, nothing is written for what is empty', SLICES, {
+      scenario: 'A ReplicaSet wants no pods, and a Service selects none. Then nothing changes.',
+      rule:
+        'The API server leaves out most counts of 0 and most empty lists. A field that is missing for this reason is ' +
+        'no difference, and hasFields knows that.',
+      async play(world, judge) {
+        world.addReplicaSet('web', 1)
+        world.addService('web')
+        world.start()
+        await world.rightPods()
+        await world.rightSlices()
+        world.scale('web', 0)
+        await world.rightPods()
+        await world.rightStatus('web')
+        await world.rightSlices()
+        await judge.run(60_000)
+        await world.expectRest(60_000)
+      },
+    }),
     scene('at rest, nothing is written', SLICES, {
       scenario:
         'All is as it should be. Your controllers restart, and their lists have the pods in another order than the ' +

@@ -47,7 +47,8 @@ export class KubeletWorld extends FakeCluster {
     judge.describeMoment = (finding) => this.describeMoment(finding, [resources.pods, resources.nodes])
     this.server.permissions = {
       rules: nodeRules,
-      advice: 'A kubelet reads its Lease with get. Of a pod, it writes only the status.',
+      advice:
+        'A kubelet gets its Lease by name, and does not list or watch Leases. It changes a pod only through its status.',
     }
     const report = (problem: Finding | undefined) => problem && judge.report(problem)
     this.runtime = new SceneRuntime(this, {
