@@ -208,18 +208,6 @@ function lastScenes(scene: DefineScene): Scene[] {
         await world.expectRest(5_000)
       },
     }),
-    scene('a Deployment without pods comes to rest', SOURCE, {
-      scenario: 'A user scales web to 0. Then nothing changes.',
-      rule: 'At rest, nothing is written. The API server leaves out most counts of 0, so a missing count is no difference.',
-      async play(world, judge) {
-        await world.startWithWeb()
-        world.scale(0)
-        await world.rolledOut()
-        await world.rightStatus({ replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 })
-        await judge.run(3_000)
-        await world.expectRest(30_000)
-      },
-    }),
     scene('the status leaves out pods that are only wanted', SOURCE, {
       scenario: 'A user scales web from 3 to 5, but its ReplicaSet gets no new pods.',
       rule: 'The status counts the pods that the ReplicaSets have, in status.replicas, and not those that they want.',
@@ -332,6 +320,18 @@ function lastScenes(scene: DefineScene): Scene[] {
         judge.note('the API server answers all requests again')
         world.server.refuses = () => false
         await world.rolledOut('web', 120_000)
+      },
+    }),
+    scene('a Deployment without pods comes to rest', SOURCE, {
+      scenario: 'A user scales web to 0. Then nothing changes.',
+      rule: 'At rest, nothing is written. The API server leaves out most counts of 0, so a missing count is no difference.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.scale(0)
+        await world.rolledOut()
+        await world.rightStatus({ replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 })
+        await judge.run(3_000)
+        await world.expectRest(30_000)
       },
     }),
     scene('it ends when its signal aborts', SOURCE_OF_SIGNAL, {
