@@ -4,7 +4,7 @@
  */
 export const timeoutFactor = Number(process.env.TEST_TIMEOUT_FACTOR ?? 1)
 
-/** No single wait in a test is longer. So a test that hangs fails within three minutes, and says what it has waited for. */
+/** The limit of one wait in a test. So a test that hangs fails within three minutes, and says what it has waited for. */
 export const LONGEST_WAIT_MS = 150_000
 
 /** The limit for a whole test that needs at most `idleMs` on an idle machine. It also ends a wait without a deadline. */

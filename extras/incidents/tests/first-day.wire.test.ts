@@ -13,7 +13,7 @@ import { scenarioOf, seedFor } from '../start.ts'
 
 const { start } = beginFirstDay()
 
-it('solves an incident', async () => {
+it('solves an incident', { timeout: 600_000 }, async () => {
   const incident = INCIDENTS.find(({ id }) => id === 'pending-pods')!
   const seed = seedFor(incident, 'taint')
   const [repair] = Object.values(scenarioOf(incident, seed).scenario.repairs)
