@@ -6,11 +6,12 @@
  * message of the last save that it could mistake for one of the next.
  */
 import { execFile, spawn } from 'node:child_process'
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { clusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
+import { renameSync } from '#kit/system/files.mjs'
 import { solutionFile } from '#loading/whose-file.ts'
 
 const TIMEOUT_MS = 240_000
@@ -54,7 +55,7 @@ export function watchedCluster(root: string, name: string, environment: NodeJS.P
     }
   }
 
-  /** By renaming, as many editors do. */
+  /** By renaming, as many editors do. On Windows, the rename waits while the cluster is reading the file. */
   function save(file: string, text: string): void {
     terminal.output = ''
     writeFileSync(join(root, `${file}.draft`), text)
