@@ -4,7 +4,6 @@
  * Everything that is not a clean end becomes a problem of the step it belongs to: a file that does not load, an error
  * that no test waited for, a process that died, code that never comes back. Silence is never a pass.
  */
-import { existsSync, readFileSync } from 'node:fs'
 import type { TestCase, TestModule, TestSuite } from 'vitest/node'
 import type { Lab, Step } from '../../catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '../outcomes/describe-test.ts'
@@ -12,13 +11,12 @@ import {
   NOT_RUN,
   type Printed,
   readNotImplemented,
-  type SourceLine,
   type StepRun,
   type TestFailure,
   type TestOutcome,
   timeLimitOf,
 } from '../outcomes/outcome.ts'
-import { lineOfTest } from './test-titles.ts'
+import { findPlaces } from './test-place.ts'
 
 export type Collector = ReturnType<typeof createCollector>
 
@@ -145,12 +143,6 @@ function isLeftOut(test: TestCase): boolean {
   const followsError = ({ parent }: TestCase | TestSuite): boolean =>
     parent.errors().length > 0 || (parent.type === 'suite' && followsError(parent))
   return test.result().state === 'skipped' && test.options.mode !== 'todo' && !test.meta().lacks && !followsError(test)
-}
-
-/** Returns a function that tells where a test of this file begins. The checker's hidden tests are not on the disk. */
-function findPlaces(root: string, path: string): (title: string) => SourceLine {
-  const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
-  return (title) => ({ file: path.slice(root.length + 1), line: lineOfTest(text, title), column: 1 })
 }
 
 /** A test is often only half a sentence, and what it is about stands above it. */

@@ -1,0 +1,33 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { writeFiles } from '#kit/system/file-tree.ts'
+import { withSlashes } from '#loading/component-sources.ts'
+import { findPlaces } from './test-place.ts'
+
+const root = withSlashes(mkdtempSync(join(tmpdir(), 'test-place-')))
+afterAll(() => rmSync(root, { recursive: true }))
+
+writeFiles(root, [
+  ['step.test.ts', "import { stages } from './small/stages.ts'\n\nit('is written here')\n"],
+  ['small/stages.ts', "import {\n  scenes,\n} from './scenes.ts'\n"],
+  [
+    'small/scenes.ts',
+    `import { stages } from './stages.ts'\ntitle: 'it rests at last'\ntitle: 'it rests'\n"a pod's end"`,
+  ],
+  ['other/scenes.ts', "title: 'belongs to another step'"],
+])
+
+it.each([
+  ['is written here', 'step.test.ts', 3],
+  ['Stage 1 of 2, rest: it rests', 'small/scenes.ts', 3],
+  ["Stage 2 of 2, ends: a pod's end", 'small/scenes.ts', 4],
+  ['Stage 2 of 2, ends: belongs to another step', 'step.test.ts', 1],
+])('finds "%s" in %s, line %i', (title, file, line) => {
+  expect(findPlaces(root, `${root}/step.test.ts`)(title)).toEqual({ file, line, column: 1 })
+})
+
+it('names the first line of a test file that is not on the disk', () => {
+  expect(findPlaces(root, `${root}/hidden.test.ts`)('a test')).toEqual({ file: 'hidden.test.ts', line: 1, column: 1 })
+})
