@@ -55,6 +55,23 @@ it('ends the report and the trace with the input that broke the rule, and with w
   ])
 })
 
+it('shows what a member was started with if `createRaft` throws at the first start', async () => {
+  const start = await ourRaftWith('this.#term = term', 'this.#term = entries.at(-1).term')
+  const { error, trace } = playWholeRaft(scenario('first-election'), 1, start)
+  const [sentence, events] = (error as Error).message.split('\n\n')
+  expect(sentence).toMatch(/^Stage 1 of 5, elections: Cannot read properties of undefined/)
+  expect(events).toMatch(/a starts with term 0, votedFor null, snapshot 0@0, entries \[\]$/)
+  expect(trace.events[trace.failure!.event]).toMatchObject({ member: 'a', what: expect.stringContaining('starts') })
+})
+
+it('shows the crash and the saved state if `createRaft` throws at a restart', async () => {
+  const start = await ourRaftWith('this.#log = [...entries]', 'this.#log = term > 0 ? entries.reverse() : []')
+  const { error } = playWholeRaft(scenario('power-failure'), 1, start)
+  const [sentence, events] = (error as Error).message.split('\n\n')
+  expect(sentence).toMatch(/^Stage 3 of 5, crashes and restarts: Cannot assign to read only property/)
+  expect(events).toMatch(/^The last events of a .* a gets .* a crashes.* a starts with term 1, .* entries \[1@1 .*\]$/s)
+})
+
 it('shows the number that has misled a leader', async () => {
   const start = await ourRaftWith('isCurrent ? request.readRound : 0', 'request.readRound')
   const { error } = playWholeRaft(scenario('proof-from-earlier-term'), 1, start)

@@ -1,5 +1,6 @@
 /** Plays a scenario of step 1.15, and puts a failure into words. */
 import type { Status } from '#etcd/given/whole-raft/host.ts'
+import type { Input, Member } from '#etcd/given/whole-raft/recorded-raft.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { type Instead, REAL_TIME_ERROR, simulateGlobals } from '#kit/simulated-globals.ts'
 import type { World } from '../raft/options.ts'
@@ -22,6 +23,9 @@ const COUNT_TICKS = 'Count the calls of `tick` instead.'
 const WITH_TICKS: Instead = { ofClock: COUNT_TICKS, ofTimer: COUNT_TICKS }
 const KEPT_TURNS = 500
 const NOTATION = '(5@2 is index 5 with term 2)'
+const IDLE_MEMBER: Member = {
+  handle: () => ({ calls: [], status: { role: 'follower', term: 0, leader: null, commitIndex: 0 } }),
+}
 
 /** The last turns of the present run, or of the last one. */
 let turns: SeenTurn[] = []
@@ -68,8 +72,11 @@ function play(scenario: WholeRaftScenario, seed: number, start: StartMember, kee
   try {
     played = playScenario(scenario, seed, create, keepEvents)
   } catch (error) {
-    endSimulation()
-    throw error
+    if (isNotImplemented(error)) {
+      endSimulation()
+      throw error
+    }
+    played = failedFirstStart(scenario, seed, error)
   }
   try {
     endSimulation()
@@ -82,14 +89,29 @@ function play(scenario: WholeRaftScenario, seed: number, start: StartMember, kee
   }
 }
 
+/** If the first start of a member throws, there is no cluster, and so no trace. A cluster of idle members records the error. */
+function failedFirstStart(scenario: WholeRaftScenario, seed: number, error: unknown): Played {
+  const fail = () => {
+    throw error
+  }
+  const create = refereedCore(() => IDLE_MEMBER, scenario.stageNumber)
+  return playScenario({ ...scenario, play: ({ cluster }) => cluster.watched(fail) }, seed, create)
+}
+
 function recordingTurns(start: StartMember, world: World): StartMember {
   return (settings) => {
-    const member = start(settings)
     let before: Status | undefined
+    const beginTurn = (input: Input) => {
+      const turn: SeenTurn = { atMs: world.nowMs, member: settings.id, stored: settings.stored, input, before }
+      if (turns.push(turn) > 2 * KEPT_TURNS) turns = turns.slice(-KEPT_TURNS)
+      return turn
+    }
+    // The first turn begins before `createRaft` is called, so that a report has it even if that call throws.
+    const firstTurn = beginTurn({ kind: 'start' })
+    const member = start(settings)
     return {
       handle(input) {
-        const turn: SeenTurn = { atMs: world.nowMs, member: settings.id, stored: settings.stored, input, before }
-        if (turns.push(turn) > 2 * KEPT_TURNS) turns = turns.slice(-KEPT_TURNS)
+        const turn = input.kind === 'start' ? firstTurn : beginTurn(input)
         turn.output = member.handle(input)
         before = turn.output.status
         return turn.output
