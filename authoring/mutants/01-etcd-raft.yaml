@@ -2595,6 +2595,14 @@
   find: "this.#ticksToHeartbeat = this.#host.heartbeatTicks"
   replace: "this.#ticksToHeartbeat = Math.min(this.#host.heartbeatTicks, Date.now())"
 - step: "1.15"
+  name: saves-in-a-promise
+  mistake: Saves its term and its vote in a promise, after its method has returned.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#host.saveTerm(term, votedFor)"
+  replace: "void Promise.resolve().then(() => this.#host.saveTerm(term, votedFor))"
+- step: "1.15"
   name: sets-a-timer
   mistake: Repeats its heartbeats with a real timer.
   source: given/whole-raft/host.ts

@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Message } from '#etcd/given/whole-raft/messages.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { withUnhandledRejections } from '#simulation/unhandled-rejections.ts'
 import { loadWholeRaft } from './load-raft.ts'
-import { playWholeRaft } from './play.ts'
+import { explainFailedPromise, playWholeRaft } from './play.ts'
 import { wholeRaftScenarios } from './scenarios.ts'
 
 const OUR_RAFT = join(repositoryRoot, 'solutions/01-etcd-raft/whole-raft.ts')
@@ -41,6 +42,19 @@ it('refuses a call of the host between inputs', async () => {
   expect(String(playWholeRaft(scenario('first-election'), 1, start).error)).toContain(
     'keep no state outside `createRaft`',
   )
+})
+
+it('names the stage and the cause if a promise calls the host', async () => {
+  const call = 'this.#host.saveTerm(term, votedFor)'
+  const start = await ourRaftWith(call, `Promise.resolve().then(() => ${call})`)
+  const story = scenario('first-election')
+  const reasons: unknown[] = []
+  await withUnhandledRejections(
+    async () => void playWholeRaft(story, 1, start),
+    (reason) => reasons.push(reason),
+  )
+  const { message } = explainFailedPromise(story, reasons[0])
+  expect(message).toMatch(/^Stage 1 of 5, elections: A promise has failed\..* without promises/)
 })
 
 it('ends the report and the trace with the input that broke the rule, and with what the member did', async () => {

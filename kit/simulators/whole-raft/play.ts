@@ -55,6 +55,16 @@ export function playWholeRaft(scenario: WholeRaftScenario, seed: number, start: 
   return { trace, rule, error }
 }
 
+/**
+ * A promise of a Raft runs only after the scenario has ended, so its failure has no events and no trace. The error keeps
+ * its stack, so that a report can name the line of the learner's code.
+ */
+export function explainFailedPromise(scenario: WholeRaftScenario, reason: unknown): Error {
+  const error = reason instanceof Error ? reason : new Error(String(reason))
+  error.message = `${stageOf(scenario)}: A promise has failed. ${error.message}\n\nHint: ${WHOLE_RULES.noPromises.hint}`
+  return error
+}
+
 /** The lines are about the member that has got the last input. Code that never returns is still handling that one. */
 export function lastEventsOfMember(trace?: Played['trace']): string[] {
   const culprit = turns.at(-1)?.member

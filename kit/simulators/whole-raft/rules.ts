@@ -183,6 +183,11 @@ export const WHOLE_RULES = {
     source: 'given/whole-raft/host.ts',
     hint: 'Which counter could `tick` change in the place of this call?',
   },
+  noPromises: {
+    text: 'A Raft does all that follows from an input before its method returns. Nothing is asynchronous.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'Where do you use `async`, `await` or `then`? No function of the host returns anything that you have to wait for.',
+  },
 } as const satisfies Record<string, Rule>
 
 export function broken(rule: keyof typeof WHOLE_RULES, violation: string): never {
