@@ -2467,6 +2467,14 @@
   find: "this.#ticksToHeartbeat = this.#host.heartbeatTicks"
   replace: "this.#ticksToHeartbeat = 2 * this.#host.heartbeatTicks"
 - step: "1.15"
+  name: heartbeat-one-tick-late
+  mistake: Sends each heartbeat one tick later than the host asks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: elects a leader, and keeps it"
+  file: whole-raft.ts
+  find: "this.#ticksToHeartbeat <= 0"
+  replace: "this.#ticksToHeartbeat < 0"
+- step: "1.15"
   name: own-heartbeat-ticks
   mistake: Has a number of its own in the place of the host's heartbeatTicks.
   source: given/whole-raft/host.ts
@@ -2498,6 +2506,30 @@
   file: whole-raft.ts
   find: "Math.floor(random() * electionTicks)"
   replace: "Math.floor(random() * 2 * electionTicks)"
+- step: "1.15"
+  name: timeouts-one-tick-short
+  mistake: Draws timeouts that can be one tick shorter than electionTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: keeps each election timeout within its bounds"
+  file: whole-raft.ts
+  find: "electionTicks + Math.floor(random() * electionTicks)"
+  replace: "electionTicks - 1 + Math.floor(random() * electionTicks)"
+- step: "1.15"
+  name: timeouts-include-upper-bound
+  mistake: Draws timeouts from electionTicks up to and including twice as many.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: keeps each election timeout within its bounds"
+  file: whole-raft.ts
+  find: "electionTicks + Math.floor(random() * electionTicks)"
+  replace: "electionTicks + Math.floor(random() * (electionTicks + 1))"
+- step: "1.15"
+  name: timeouts-one-tick-long
+  mistake: Can wait for one tick more than twice electionTicks.
+  source: given/whole-raft/host.ts
+  caughtBy: "Stage 1 of 5, elections: keeps each election timeout within its bounds"
+  file: whole-raft.ts
+  find: "electionTicks + Math.floor(random() * electionTicks)"
+  replace: "electionTicks + 2 + Math.floor(random() * electionTicks)"
 - step: "1.15"
   name: no-timer-at-start
   mistake: Begins an election with its first tick.

@@ -7,7 +7,10 @@ import { type Check, hasBecomeLeader, isFromLeader, isMajority } from './turn.ts
 
 /** A right timer draws the same timeout this often in a row less than once in a billion times. */
 const MAX_EQUAL_TIMEOUTS = 12
-/** A design may count the tick on which a timer starts, or the one on which it ends. */
+/**
+ * A message arrives between two ticks, so a design may leave out the first tick after it, which is not a whole one. Or it
+ * may act only when a time is exceeded. So a timer of 10 ticks ends with the tenth tick or the eleventh, but never earlier.
+ */
 const SLACK_TICKS = 1
 
 export function checkVotes({ id, members, stored }: Settings): Check {
@@ -96,16 +99,15 @@ export function checkTimer({ id, electionTicks }: Settings): Check {
   /** A new term or role may restart it, too, as in etcd. */
   let mayRestartAtTick = 0
   let equalTimeouts = { ticks: 0, count: 0 }
+  const longestTimeout = 2 * electionTicks - 1
   return ({ input, received, before, after, sent }) => {
     if (input.kind === 'tick') ticks += 1
     const beginsElection = after.role === 'candidate' && after.term > before.term
     if (beginsElection) {
       const waited = ticks - restarted.atTick
-      if (waited < electionTicks - SLACK_TICKS) {
-        broken(
-          'patientTimer',
-          `${id} begins an election only ${counted(waited, 'tick')} after it has ${restarted.why}.`,
-        )
+      if (waited < electionTicks) {
+        const early = `${id} begins an election only ${counted(waited, 'tick')} after it has ${restarted.why}.`
+        broken('patientTimer', `${early} \`electionTicks\` is ${electionTicks}.`)
       }
       equalTimeouts = { ticks: waited, count: waited === equalTimeouts.ticks ? equalTimeouts.count + 1 : 1 }
       if (equalTimeouts.count >= MAX_EQUAL_TIMEOUTS) {
@@ -120,11 +122,28 @@ export function checkTimer({ id, electionTicks }: Settings): Check {
     }
     if (after.term !== before.term || after.role !== before.role || after.role === 'leader') mayRestartAtTick = ticks
     const silence = ticks - Math.max(mayRestartAtTick, restarted.atTick)
-    if (silence > 2 * electionTicks + SLACK_TICKS) {
-      broken(
-        'timerEnds',
-        `${id} has heard no leader of term ${after.term} for ${silence} ticks, and is still a ${after.role} in it.`,
-      )
+    if (silence >= longestTimeout + SLACK_TICKS) {
+      const late = `${id} has heard no leader of term ${after.term} for ${silence} ticks, and is still a ${after.role} in it.`
+      broken('timerEnds', `${late} \`electionTicks\` is ${electionTicks}.`)
+    }
+  }
+}
+
+/**
+ * `checkTimer` allows both `electionTicks` and twice as many, because designs count in different ways. But one design
+ * counts in one way, so a candidate cannot wait for both. Only the time from one of its elections to the next is compared.
+ */
+export function checkTimeoutRange({ id, electionTicks }: Settings): Check {
+  const timeouts = new Set<number>()
+  let ticks = 0
+  return ({ input, before, after }) => {
+    if (input.kind === 'tick') ticks += 1
+    if (after.role !== 'candidate' || after.term === before.term) return
+    if (before.role === 'candidate') timeouts.add(ticks)
+    ticks = 0
+    if (timeouts.has(electionTicks) && timeouts.has(2 * electionTicks)) {
+      const both = `${electionTicks} ticks between two of its elections, and ${2 * electionTicks} between two others`
+      broken('timeoutRange', `${id} has waited for ${both}. \`electionTicks\` is ${electionTicks}.`)
     }
   }
 }

@@ -98,6 +98,14 @@ it('marks an input that it shows only at its last time', async () => {
   expect(String(error)).toMatch(/gets a tick \(repeated\)\n +→ send AppendRequest/)
 })
 
+it.each([
+  ['waits until its timeout is exceeded', 'this.#ticksToElection <= 0', 'this.#ticksToElection < 0'],
+  ['does not round its timeout', 'Math.floor(random() * electionTicks)', 'random() * electionTicks'],
+])('accepts a Raft that %s', async (_, find, replace) => {
+  const start = await ourRaftWith(find, replace)
+  expect(playWholeRaft(scenario('many-timeouts'), 1, start).error).toBeUndefined()
+})
+
 it('repeats a run of a Raft that uses Math.random', async () => {
   const start = await ourRaftWith('random() * electionTicks', 'Math.random() * electionTicks')
   const play = () => playWholeRaft(scenario('leader-cut-off'), 1, start)

@@ -11,7 +11,14 @@ import { SavedLog } from '#etcd/given/whole-raft/saved-log.ts'
 import type { World } from '../raft/options.ts'
 import type { CreateCore } from '../raft/scenario.ts'
 import { type Commits, checkCommit } from './check-commit.ts'
-import { checkHeartbeats, checkKnownLeader, checkRole, checkTimer, checkVotes } from './check-elections.ts'
+import {
+  checkHeartbeats,
+  checkKnownLeader,
+  checkRole,
+  checkTimeoutRange,
+  checkTimer,
+  checkVotes,
+} from './check-elections.ts'
 import { checkLogInMessages, checkRefusedVotes, checkWrites, type LeaderLogs } from './check-log.ts'
 import { checkForm, checkKeptVote, checkSavedVote, checkTerms } from './check-messages.ts'
 import { checkReads, type ReadClock } from './check-reads.ts'
@@ -58,7 +65,7 @@ function beginRun(world: World): Run {
 function checksOf(settings: Settings, stage: number, { leaderLogs, commits, readClock }: Run): Check[] {
   const log = new SavedLog(settings.stored)
   const checks = [checkForm(settings), checkTerms(settings), checkVotes(settings), checkRole(settings)]
-  checks.push(checkKnownLeader(settings), checkTimer(settings), checkHeartbeats(settings))
+  checks.push(checkKnownLeader(settings), checkTimer(settings), checkTimeoutRange(settings), checkHeartbeats(settings))
   if (stage >= 2) {
     checks.push(checkWrites(settings, log, leaderLogs), checkLogInMessages(settings, log, leaderLogs))
     checks.push(checkRefusedVotes(settings, log), checkCommit(settings, log, commits))

@@ -76,12 +76,17 @@ export const WHOLE_RULES = {
   patientTimer: {
     text: 'A member waits for at least `electionTicks` after it has started, heard its leader, given its vote, or begun an election.',
     source: 'Raft figure 2, "Followers"',
-    hint: 'Does the timer run from the start? Which three events restart it? A leader counts as heard even if its entries do not fit.',
+    hint: 'Does the timer run from the start? Which three events restart it? A leader counts as heard even if its entries do not fit. And what is the smallest timeout that you can draw?',
   },
   timerEnds: {
     text: 'A member that hears no leader of its term begins an election within twice `electionTicks`.',
     source: 'Raft figure 2, "Followers" and "Candidates"',
-    hint: 'Does the timer also run for a candidate? Does a message that you refuse restart it?',
+    hint: 'Does the timer also run for a candidate? Does a message that you refuse restart it? And what is the largest timeout that you can draw?',
+  },
+  timeoutRange: {
+    text: 'An election timeout is at least `electionTicks`, and less than twice as many ticks.',
+    source: 'given/whole-raft/host.ts',
+    hint: 'What is the largest timeout that you can draw? Look at how you round the random number.',
   },
   randomTimer: {
     text: 'Each election timeout is drawn anew.',

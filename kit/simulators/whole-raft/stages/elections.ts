@@ -1,7 +1,7 @@
 /** Stage 1. No client asks for anything, and no member restarts. */
 import { TICK_MS, TIMING } from '../../raft/options.ts'
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { delayAll } from './steer.ts'
+import { delayAll, holdAll, holdNothing } from './steer.ts'
 import {
   anySize,
   ELECTION_TIMEOUT_MS,
@@ -16,6 +16,8 @@ import {
 const IDLE_FACTOR = 4
 /** A leader that waits for half an election timeout still gets its answers in time. */
 const SLOW_MESSAGE_MS = 0.22 * ELECTION_TIMEOUT_MS
+/** In this time, each member draws about 100 timeouts. So the shortest and the longest that it can draw are among them. */
+const MANY_TIMEOUTS_MS = 150 * ELECTION_TIMEOUT_MS
 
 export const ELECTIONS: readonly Story[] = [
   {
@@ -113,6 +115,20 @@ export const ELECTIONS: readonly Story[] = [
       stage.disconnect(...stage.ids.slice(Math.floor(stage.ids.length / 2)))
       stage.noLeaderFor(30 * ELECTION_TIMEOUT_MS)
       stage.calm()
+      settledLeader(stage)
+    },
+  },
+  {
+    name: 'many-timeouts',
+    title: 'keeps each election timeout within its bounds',
+    scenario: 'No message arrives, so each member begins one election after another. Then the network heals.',
+    rule: 'When messages arrive again, the members elect a leader.',
+    source: 'Raft §5.2',
+    hint: 'What does a member still remember from the elections that it has not won?',
+    play(stage) {
+      holdAll(stage)
+      stage.cluster.run(MANY_TIMEOUTS_MS)
+      holdNothing(stage)
       settledLeader(stage)
     },
   },
