@@ -2702,6 +2702,31 @@
   find: "progress.silentTicks <= this.#host.electionTicks"
   replace: "progress.silentTicks <= this.#host.heartbeatTicks + 1"
 - step: "1.15"
+  name: steps-down-two-ticks-late
+  mistake: Steps down two ticks later than four times electionTicks.
+  source: Ongaro's thesis §6.2
+  caughtBy: "Stage 1 of 5, elections: a leader steps down in time, whenever its last answer arrives"
+  file: whole-raft.ts
+  find: "progress.silentTicks <= this.#host.electionTicks"
+  replace: "progress.silentTicks < 4 * this.#host.electionTicks + 2"
+- step: "1.15"
+  name: counts-answers-in-long-periods
+  mistake: Counts its answers in periods that are one tick longer than twice electionTicks, so it can step down too late.
+  source: Ongaro's thesis §6.2
+  caughtBy: "Stage 1 of 5, elections: a leader steps down in time, whenever its last answer arrives"
+  file: whole-raft.ts
+  prepare:
+    - find: "#ticksToHeartbeat = 0"
+      replace: "#ticksToHeartbeat = 0\n  #ticksAsLeader = 0"
+    - find: "this.#role = 'leader'"
+      replace: "this.#role = 'leader'\n    this.#ticksAsLeader = 0"
+    - find: "let heard = 1"
+      replace: "const period = 2 * this.#host.electionTicks + 1\n    let heard = 1"
+    - find: "progress.silentTicks <= this.#host.electionTicks"
+      replace: "progress.silentTicks <= period"
+  find: "if (heard < this.#majority) this.#stepDown()"
+  replace: "if (++this.#ticksAsLeader % period === 0 && heard < this.#majority) this.#stepDown()"
+- step: "1.15"
   name: rival-makes-it-forget-its-leader
   mistake: Forgets its leader when a late candidate asks for its vote.
   source: given/whole-raft/host.ts

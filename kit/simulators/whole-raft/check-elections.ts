@@ -2,7 +2,7 @@
 import type { MemberId } from '#etcd/given/whole-raft/messages.ts'
 import type { Settings } from '#etcd/given/whole-raft/recorded-raft.ts'
 import { counted } from '#kit/counted.ts'
-import { broken } from './rules.ts'
+import { broken, STEP_DOWN_TIMEOUTS } from './rules.ts'
 import { type Check, hasBecomeLeader, isFromLeader, isMajority } from './turn.ts'
 
 /** A right timer draws the same timeout this often in a row less than once in a billion times. */
@@ -89,6 +89,20 @@ export function checkHeartbeats({ id, members, heartbeatTicks }: Settings): Chec
       'heartbeats',
       `${id} leads term ${turn.after.term}, and ${silence}. \`heartbeatTicks\` is ${heartbeatTicks}.`,
     )
+  }
+}
+
+/** This counts the ticks of a leader that hears nobody. The scenarios check a leader that still hears a minority. */
+export function checkStepDown({ id, electionTicks }: Settings): Check {
+  const limit = STEP_DOWN_TIMEOUTS * electionTicks
+  let silence = 0
+  return ({ input, received, after }) => {
+    if (after.role !== 'leader' || received?.term === after.term) silence = 0
+    else if (input.kind === 'tick') silence += 1
+    if (silence >= limit + SLACK_TICKS) {
+      const late = `${id} has had no answer for ${silence} ticks, and still leads term ${after.term}.`
+      broken('stepDown', `${late} \`electionTicks\` is ${electionTicks}.`)
+    }
   }
 }
 

@@ -106,6 +106,11 @@ it.each([
   expect(playWholeRaft(scenario('many-timeouts'), 1, start).error).toBeUndefined()
 })
 
+it('accepts a leader that steps down only when four times `electionTicks` are exceeded', async () => {
+  const start = await ourRaftWith('<= this.#host.electionTicks', '<= 4 * this.#host.electionTicks')
+  expect(playWholeRaft(scenario('last-answer'), 1, start).error).toBeUndefined()
+})
+
 it('repeats a run of a Raft that uses Math.random', async () => {
   const start = await ourRaftWith('random() * electionTicks', 'Math.random() * electionTicks')
   const play = () => playWholeRaft(scenario('leader-cut-off'), 1, start)

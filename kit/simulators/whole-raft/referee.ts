@@ -15,6 +15,7 @@ import {
   checkHeartbeats,
   checkKnownLeader,
   checkRole,
+  checkStepDown,
   checkTimeoutRange,
   checkTimer,
   checkVotes,
@@ -65,7 +66,8 @@ function beginRun(world: World): Run {
 function checksOf(settings: Settings, stage: number, { leaderLogs, commits, readClock }: Run): Check[] {
   const log = new SavedLog(settings.stored)
   const checks = [checkForm(settings), checkTerms(settings), checkVotes(settings), checkRole(settings)]
-  checks.push(checkKnownLeader(settings), checkTimer(settings), checkTimeoutRange(settings), checkHeartbeats(settings))
+  checks.push(checkKnownLeader(settings), checkTimer(settings), checkTimeoutRange(settings))
+  checks.push(checkHeartbeats(settings), checkStepDown(settings))
   if (stage >= 2) {
     checks.push(checkWrites(settings, log, leaderLogs), checkLogInMessages(settings, log, leaderLogs))
     checks.push(checkRefusedVotes(settings, log), checkCommit(settings, log, commits))

@@ -7,6 +7,9 @@ export interface Rule {
   readonly hint: string
 }
 
+/** A leader without a majority steps down after at most this many times `electionTicks`. */
+export const STEP_DOWN_TIMEOUTS = 4
+
 export const WHOLE_RULES = {
   validMessage: {
     text: 'A message goes from this member to another one. Its fields have their types, and its numbers are whole numbers from 0 upward.',
@@ -67,6 +70,11 @@ export const WHOLE_RULES = {
     text: 'A leader sends something to each follower at least once in `heartbeatTicks`.',
     source: 'Raft figure 2, "Leaders"',
     hint: 'Does a message to one follower restart the timer of all? Does a follower get nothing while you wait for its answer?',
+  },
+  stepDown: {
+    text: `A leader that gets no answers steps down at the latest ${STEP_DOWN_TIMEOUTS} times \`electionTicks\` after the last one.`,
+    source: "Ongaro's thesis §6.2",
+    hint: 'Nobody tells a leader that it is cut off. What can it count to notice that? If it counts the answers in periods, how long does it stay when the last answer arrives at the start of a period?',
   },
   followLeader: {
     text: 'A member that hears from the leader of its term follows it. Only that leader sends AppendRequests in the term.',

@@ -1,16 +1,18 @@
 /** Stage 1. No client asks for anything, and no member restarts. */
 import { TICK_MS, TIMING } from '../../raft/options.ts'
 import { faultyCluster, playUnderFaults } from '../faults.ts'
-import { delayAll, holdAll, holdNothing } from './steer.ts'
+import { STEP_DOWN_TIMEOUTS } from '../rules.ts'
 import {
-  anySize,
-  ELECTION_TIMEOUT_MS,
-  STEP_DOWN_TIMEOUTS,
-  type Story,
-  settledLeader,
-  staysLeader,
-  stepsDown,
-} from './story.ts'
+  appendResponse,
+  delayAll,
+  deliver,
+  holdAll,
+  holdNothing,
+  nextElection,
+  tickNow,
+  voteResponse,
+} from './steer.ts'
+import { anySize, ELECTION_TIMEOUT_MS, type Story, settledLeader, staysLeader, stepsDown } from './story.ts'
 
 /** An idle cluster may send this many times the messages that its heartbeats and their answers need. */
 const IDLE_FACTOR = 4
@@ -80,6 +82,30 @@ export const ELECTIONS: readonly Story[] = [
       stepsDown(stage, leader)
       stage.calm()
       settledLeader(stage)
+    },
+  },
+  {
+    name: 'last-answer',
+    title: 'a leader steps down in time, whenever its last answer arrives',
+    scenario:
+      'A member wins one election after another. Each time, its followers answer for one tick longer, and then no more.',
+    rule: `A leader without answers from a majority steps down within ${STEP_DOWN_TIMEOUTS} times \`electionTicks\`.`,
+    source: "Ongaro's thesis §6.2",
+    hint: 'What does a leader still remember from its earlier terms?',
+    play(stage) {
+      holdAll(stage)
+      // A leader that counts its answers in periods stays longest if the last one arrives at the start of a period.
+      for (let ticks = 0; ticks <= 3 * TIMING.electionTicks; ticks++) {
+        const term = nextElection(stage, 'a')
+        deliver(stage, [voteResponse({ from: 'b', to: 'a', term }, true)])
+        const answers = stage.others('a').map((from) => appendResponse({ from, to: 'a', term }, 0))
+        deliver(stage, answers)
+        for (let tick = 0; tick < ticks; tick++) {
+          tickNow(stage, 'a')
+          deliver(stage, answers)
+        }
+        stepsDown(stage, 'a')
+      }
     },
   },
   {

@@ -89,6 +89,11 @@ export function nextElection(stage: RaftStage, id: MemberId): number {
   return status().term
 }
 
+/** The ticks of a clock are uneven. This gives a member one more at once, so that a scenario can count them. */
+export function tickNow({ cluster }: RaftStage, id: MemberId): void {
+  cluster.watched(() => cluster.members.get(id)!.input((core) => core.tick()))
+}
+
 /** Makes a member the follower of b, in a term of which no other member has heard. */
 export function follow(stage: RaftStage, id: MemberId): void {
   deliver(stage, [heartbeat({ from: 'b', to: id, term: nextElection(stage, id) + 1 })])

@@ -4,6 +4,7 @@ import { TICK_MS, TIMING } from '../../raft/options.ts'
 import type { RaftScenario } from '../../raft/scenario.ts'
 import type { RaftStage } from '../../raft/stage.ts'
 import { CATCH_UP_MS, sizeFor } from '../faults.ts'
+import { STEP_DOWN_TIMEOUTS } from '../rules.ts'
 
 export interface Story extends Omit<RaftScenario, 'step'> {
   /** A question for a learner whose Raft breaks the scenario's own rule. */
@@ -13,7 +14,6 @@ export interface Story extends Omit<RaftScenario, 'step'> {
 }
 
 export const ELECTION_TIMEOUT_MS = TIMING.electionTicks * TICK_MS
-export const STEP_DOWN_TIMEOUTS = 4
 /** The time counts from the last answer, which may still be on its way at the cut. */
 const LAST_ANSWER_MS = 5 * TICK_MS
 const READ_LIMIT_MS = 2_000

@@ -1,5 +1,6 @@
 /** Stage 1, continued. Each scenario hands a member a late, repeated or surprising message at the worst moment. */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
+import { STEP_DOWN_TIMEOUTS } from '../rules.ts'
 import {
   appendResponse,
   deliver,
@@ -14,7 +15,7 @@ import {
   voteRequest,
   voteResponse,
 } from './steer.ts'
-import { ELECTION_TIMEOUT_MS, STEP_DOWN_TIMEOUTS, type Story, settledLeader, staysLeader, stepsDown } from './story.ts'
+import { ELECTION_TIMEOUT_MS, type Story, settledLeader, staysLeader, stepsDown } from './story.ts'
 
 type Envelope = Parameters<typeof heartbeat>[0]
 
