@@ -3385,6 +3385,14 @@
   find: "this.#follow(request.from)\n    if (snapshot.index > this.#commitIndex)"
   replace: "this.#leader = request.from\n    this.#resetElectionTimer()\n    if (snapshot.index > this.#commitIndex)"
 - step: "1.15"
+  name: compact-restarts-timer
+  mistake: Restarts its election timer when the host takes a snapshot.
+  source: Raft figure 2
+  caughtBy: "Stage 5 of 5, snapshots: does not restart its election timer for a compaction"
+  file: whole-raft.ts
+  find: "compact(snapshot: Snapshot): void {"
+  replace: "compact(snapshot: Snapshot): void {\n    this.#resetElectionTimer()"
+- step: "1.15"
   name: votes-by-length-of-array
   mistake: Compares a candidate's last index with the number of entries after its snapshot.
   source: Raft §5.4.1

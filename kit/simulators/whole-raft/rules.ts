@@ -89,7 +89,7 @@ export const WHOLE_RULES = {
   timerEnds: {
     text: 'A member that hears no leader of its term begins an election within twice `electionTicks`.',
     source: 'Raft figure 2, "Followers" and "Candidates"',
-    hint: 'Does the timer also run for a candidate? Does a message that you refuse restart it? And what is the largest timeout that you can draw?',
+    hint: 'Does the timer also run for a candidate? Does a message that you refuse, or a call of `compact`, restart it? And what is the largest timeout that you can draw?',
   },
   timeoutRange: {
     text: 'An election timeout is at least `electionTicks`, and less than twice as many ticks.',

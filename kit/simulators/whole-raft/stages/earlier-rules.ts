@@ -2,6 +2,7 @@
 import {
   appendRequest,
   askWithEachLog,
+  compact,
   deliver,
   elect,
   follow,
@@ -11,10 +12,12 @@ import {
   nextElection,
   splitLogs,
 } from './steer.ts'
-import { commit, ELECTION_TIMEOUT_MS, type Story } from './story.ts'
+import { commit, ELECTION_TIMEOUT_MS, proposeMany, type Story, settledLeader } from './story.ts'
 
 /** A member's log is empty whenever it has applied all its entries. */
 const ALWAYS_COMPACTING = { members: 3, compaction: { everyEntries: 1, keepEntries: 0 } }
+/** With two in each `electionTicks`, they go on for longer than a follower and then a candidate may wait. */
+const COMPACTIONS = 10
 
 export const EARLIER_RULES: readonly Story[] = [
   {
@@ -39,6 +42,26 @@ export const EARLIER_RULES: readonly Story[] = [
         const { term } = cluster.status('a')!
         deliver(stage, [snapshot(term - 1), snapshot(term + 1)])
       }
+    },
+  },
+  {
+    name: 'timer-under-compaction',
+    title: 'does not restart its election timer for a compaction',
+    scenario: 'No more messages arrive. Meanwhile, the host of a follower takes one snapshot after another.',
+    rule: 'When messages arrive again, all members apply a new command.',
+    source: 'Raft §5.2, §7',
+    hint: 'What does `compact` change, apart from the log and the snapshot?',
+    play(stage) {
+      proposeMany(stage, settledLeader(stage), 'x', COMPACTIONS)
+      commit(stage, 'first')
+      const [follower] = stage.others(settledLeader(stage))
+      holdAll(stage)
+      for (let index = 1; index <= COMPACTIONS; index++) {
+        stage.cluster.run(ELECTION_TIMEOUT_MS / 2)
+        compact(stage, follower!, index)
+      }
+      holdNothing(stage)
+      commit(stage, 'last')
     },
   },
   {

@@ -1,10 +1,11 @@
 /**
  * Steers a run into the situation that a scenario is about, so that no mistake depends on a lucky seed.
  *
- * These functions only lose, delay and repeat messages, and change the speed of clocks, or they make up a message that a
- * right Raft could have sent. So they work with every design.
+ * These functions only lose, delay and repeat messages, change the speed of clocks and choose the moment of a snapshot, or
+ * they make up a message that a right Raft could have sent. So they work with every design.
  */
 import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
+import type { StoredSnapshot } from '../../raft/disk.ts'
 import { TICK_MS } from '../../raft/options.ts'
 import type { RaftStage } from '../../raft/stage.ts'
 import type { Packet } from '../../raft/world.ts'
@@ -189,11 +190,27 @@ export function appendResponse(envelope: Envelope, matchIndex?: number): Packet 
 }
 
 /** Its snapshot covers the committed entries up to this index. */
-export function installSnapshot({ cluster, ids }: RaftStage, envelope: Envelope, index: number): Packet {
+export function installSnapshot(stage: RaftStage, envelope: Envelope, index: number): Packet {
+  const content = snapshotAt(stage, index)
+  return { message: { type: 'InstallSnapshot', ...envelope, snapshot: content.metadata }, content }
+}
+
+/** The host of this member saves a snapshot now. The member must have applied the entries up to this index. */
+export function compact(stage: RaftStage, id: MemberId, index: number): void {
+  const { cluster } = stage
+  const member = cluster.members.get(id)!
+  const snapshot = snapshotAt(stage, index)
+  member.disk.compact(snapshot, index)
+  const { term, votedFor } = member.disk.hardState!
+  const log = { from: index + 1, entries: member.disk.entriesAfter(index), snapshot: snapshot.metadata }
+  cluster.recorder.note({ kind: 'persist', member: id, term, votedFor, ...log })
+  cluster.watched(() => member.input((core) => core.compact(snapshot.metadata, index)))
+}
+
+function snapshotAt({ cluster, ids }: RaftStage, index: number): StoredSnapshot {
   const covered = cluster.judge.committed.slice(0, index)
   const metadata = { index, term: covered.at(-1)!.term, voters: ids, learners: [] }
-  const content = covered.map(({ data }) => data).filter((data) => data !== '')
-  return { message: { type: 'InstallSnapshot', ...envelope, snapshot: metadata }, content: { metadata, content } }
+  return { metadata, content: covered.map(({ data }) => data).filter((data) => data !== '') }
 }
 
 /** Each member but the leader asks all others for their votes in the leader's term. */
