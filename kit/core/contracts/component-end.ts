@@ -8,6 +8,7 @@ import type { ApiClient } from './api-client.ts'
 import { type Clock, pause } from './clock.ts'
 import type { Context } from './component-context.ts'
 import type { Log } from './log.ts'
+import { withoutManagedFields } from './without-managed-fields.ts'
 
 /** A component that has returned is ended after it has waited for nothing for this long. */
 const IDLE_MS = 1_000
@@ -27,7 +28,7 @@ export async function runComponent<Seams extends unknown[]>(
 ): Promise<void> {
   const { client, clock, log, signal } = context
   const waits = new Waits(clock)
-  const counted = { ...context, client: waits.countCalls(client), clock: waits.countTimers() }
+  const counted = { ...context, client: waits.countCalls(withoutManagedFields(client)), clock: waits.countTimers() }
   await component(counted, ...(seams.map((seam) => waits.countCalls(seam)) as Seams))
   await pause(clock, IDLE_MS, signal)
   if (!signal.aborted && !waits.isIdle) log.info('its function has returned, but its timers or watches still run')
