@@ -1475,6 +1475,13 @@
   file: small-scheduler.ts
   find: "const nodes = cache<Node>(context, resources.nodes, wake)"
   replace: "const nodes = cache<Node>(context, resources.nodes, wake)\n  cache(context, resources.leases, wake)"
+- step: "3.13"
+  name: skips-pods-with-volumes
+  mistake: Leaves pods with volumes to another scheduler, but admission gives every pod a volume.
+  caughtBy: the fields of admission
+  file: small-scheduler.ts
+  find: "return !isDeleted && "
+  replace: "return !isDeleted && !pod.spec?.volumes && "
 - step: "3.2"
   name: updates-a-node-in-place
   mistake: Changes the NodeInfo of a known node, and with it earlier snapshots.

@@ -2522,6 +2522,20 @@
   file: small-controllers.ts
   find: "hasFields(set.status, status)"
   replace: "(hasFields(set.status, status) && set.status?.readyReplicas === readyReplicas)"
+- step: "4.18"
+  name: compares-containers-with-the-template
+  mistake: Counts only pods with exactly the containers of the template, but admission adds a mount to each.
+  caughtBy: more than its template
+  file: small-controllers.ts
+  find: "controllerOf(pod)?.uid === uid && isActive(pod)"
+  replace: "controllerOf(pod)?.uid === uid && isActive(pod) && hasFields(set.spec?.template?.spec?.containers, pod.spec?.containers)"
+- step: "4.18"
+  name: compares-pods-with-the-template
+  mistake: Counts only pods that have the fields of the template, but admission makes the list of tolerations longer.
+  caughtBy: more than its template
+  file: small-controllers.ts
+  find: "controllerOf(pod)?.uid === uid && isActive(pod)"
+  replace: "controllerOf(pod)?.uid === uid && isActive(pod) && hasFields(pod.spec, set.spec?.template?.spec)"
 - step: "4.1"
   name: empty-list-has-no-version
   hint: InformerStore.replace

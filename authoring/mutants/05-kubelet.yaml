@@ -1368,6 +1368,13 @@
   file: small-kubelet.ts
   find: "void sendHeartbeats()"
   replace: "await loop.cache<Lease>(resources.leases)\n  void sendHeartbeats()"
+- step: "5.15"
+  name: skips-pods-with-volumes
+  mistake: Starts no pod with volumes, but admission gives every pod a volume.
+  caughtBy: the fields of admission
+  file: small-kubelet.ts
+  find: "const sandboxes = await startContainers(pod)"
+  replace: "if (pod.spec?.volumes) return\n    const sandboxes = await startContainers(pod)"
 - step: "5.2"
   name: new-image-repeats-a-success
   mistake: Starts a container that has finished for good, because its image has changed.

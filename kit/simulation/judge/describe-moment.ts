@@ -36,6 +36,8 @@ const SHOWN_OBJECTS = 8
 const MAX_BODY_LENGTH = 600
 /** An update repeats these fields of the stored object, and no rule is about them. */
 const UNCHANGING = ['creationTimestamp', 'generation', 'managedFields']
+/** The same is true of the fields that admission adds to a pod. */
+const FROM_ADMISSION = /^(serviceAccount(Name)?|volumes|volumeMounts|tolerations|priority|preemptionPolicy)$/
 /** So many characters of a uid tell two objects with one name apart. */
 const UID_LENGTH = 4
 
@@ -86,7 +88,11 @@ export function describeDroppedFields(fields: ReadonlySet<string>): string {
 }
 
 function shortJson(value: unknown): string {
-  const json = JSON.stringify(value, (field, part) => (UNCHANGING.includes(field) ? undefined : part)) ?? ''
+  // Only a stored pod has a uid. In a new pod or a template, the learner's code has written these fields itself.
+  const { kind, metadata } = Object(value) as ApiObject
+  const isStoredPod = kind === 'Pod' && metadata?.uid !== undefined
+  const isLeftOut = (field: string) => UNCHANGING.includes(field) || (isStoredPod && FROM_ADMISSION.test(field))
+  const json = JSON.stringify(value, (field, part) => (isLeftOut(field) ? undefined : part)) ?? ''
   // A status comes last, so the middle is left out.
   const half = MAX_BODY_LENGTH / 2
   return json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json

@@ -178,6 +178,11 @@ export class FakeCluster implements SimulatedTime {
     return this.#store.create(storeName(resource), copy(typed), namespace) as Stored<T>
   }
 
+  /** From now on, a new pod gets the fields that admission adds in the big cluster. */
+  admitPods(): void {
+    this.#store.admitsPods = true
+  }
+
   /** The scene's writes in `write` are stored as they are. For rules about fields that are missing or empty. */
   withoutDefaults<Result>(write: () => Result): Result {
     this.#store.skipsDefaults = true

@@ -23,6 +23,12 @@ export const RULE_OF_SIGNAL =
   'returns at once, so a loop with a pause must check signal.aborted.'
 export const SOURCE_OF_SIGNAL = 'kit/core/contracts/component-context.ts (Context.signal)'
 
+/** The beginning of the rule of each scene that is about `admitPods`. */
+export const RULE_OF_ADMISSION =
+  'The API server of a big cluster adds fields to each new pod: a service account, a volume with its token, a mount ' +
+  'of that volume in each container, two tolerations, and a priority.'
+export const SOURCE_OF_ADMISSION = 'Kubernetes documentation "Admission Control in Kubernetes"'
+
 /** For scenes that all begin with a new world of one kind. */
 export function scenesIn<World>(createWorld: (judge: Judge) => World) {
   type Script = Omit<Scene, 'title' | 'source' | 'play'> & { play(world: World, judge: Judge): Promise<void> }

@@ -2,7 +2,14 @@
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
-import { RULE_OF_SIGNAL, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import {
+  RULE_OF_ADMISSION,
+  RULE_OF_SIGNAL,
+  SOURCE_OF_ADMISSION,
+  SOURCE_OF_SIGNAL,
+  type Stages,
+  scenesIn,
+} from '#simulation/judge/scenes.ts'
 import { type Scheduler, SchedulerWorld } from './small-world.ts'
 
 const ONE_CPU = [{ cpu: '1' }]
@@ -35,6 +42,17 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await judge.run(5_000)
           world.addPod('web')
           world.addPod('shop/web')
+          await world.allBound()
+        },
+      }),
+      scene('a pod with the fields of admission gets a node', SOURCE_OF_ADMISSION, {
+        scenario: 'A user creates a plain pod in a big cluster.',
+        rule: `${RULE_OF_ADMISSION} None of them keeps the pod from a node.`,
+        async play(world) {
+          world.admitPods()
+          world.addNode('node-1')
+          world.addPod('web')
+          world.start()
           await world.allBound()
         },
       }),
@@ -579,6 +597,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
         seeds: 5,
         async play(world, judge) {
           const { random } = world
+          world.admitPods()
           for (const name of ['node-1', 'node-2', 'node-3']) world.addNode(name, { cpu: '2' })
           world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
           world.disturb({ delayMs: 100, watchLagMs: 3_000, lostRequests: 0.1, lostAnswers: 0.2 })

@@ -82,6 +82,7 @@ export function crashScenes(scene: DefineScene): Scene[] {
       seeds: 4,
       async play(world, judge) {
         const { random } = world
+        world.admitPods()
         const sets = [world.addReplicaSet('web', 3), world.addReplicaSet('shop/web', 2)]
         for (const key of ['web', 'shop/web']) world.addService(key)
         world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())

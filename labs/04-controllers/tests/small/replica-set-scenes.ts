@@ -1,7 +1,7 @@
 /** Stage 1: a ReplicaSet gets its pods and its status, and its pods go with it. */
-import { type Node, objectKey } from '#kit/api/objects.ts'
+import { type Node, objectKey, type ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Scene } from '#simulation/judge/scenes.ts'
+import { RULE_OF_ADMISSION, type Scene, SOURCE_OF_ADMISSION } from '#simulation/judge/scenes.ts'
 import { GARBAGE, REPLICA_SET } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
 
@@ -69,6 +69,22 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         await world.rightPods()
         world.setStatus(objectKey(world.podsOf(set)[0]!), 'Succeeded', 'False')
         await world.rightPods()
+      },
+    }),
+    scene('a pod counts although it has more than its template', SOURCE_OF_ADMISSION, {
+      scenario: 'In a big cluster, a ReplicaSet wants two pods, and later three. Its template has one toleration.',
+      rule: `${RULE_OF_ADMISSION} So a pod differs from its template. Know the pods of a ReplicaSet by their owner.`,
+      async play(world, judge) {
+        world.admitPods()
+        world.addReplicaSet('web', 2)
+        world.change<ReplicaSet>(resources.replicaSets, 'web', ({ spec }) => {
+          spec!.template!.spec!.tolerations = [{ key: 'spare', operator: 'Exists' }]
+        })
+        world.start()
+        await world.rightPods()
+        world.scale('web', 3)
+        await world.rightPods()
+        await judge.run(5_000)
       },
     }),
     scene('its status counts the pods', REPLICA_SET, {

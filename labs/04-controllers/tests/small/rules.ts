@@ -39,7 +39,9 @@ function creationProblem(world: ControllersWorld, pod: Stored<Pod>): string | un
   if (!hasFields(owner, reference)) return `${created}, but its owner reference lacks ${JSON.stringify(reference)}.`
   if (pod.metadata.namespace !== set.metadata.namespace) return `${created} for ${key}, in another namespace.`
   const { metadata, spec } = set.spec!.template!
-  if (!hasFields(pod, { metadata: { labels: metadata?.labels }, spec })) {
+  // Admission adds its tolerations after those of the template.
+  const tolerations = pod.spec?.tolerations?.slice(0, spec?.tolerations?.length)
+  if (!hasFields(pod.metadata, { labels: metadata?.labels }) || !hasFields({ ...pod.spec, tolerations }, spec)) {
     return `${created}, but it lacks the labels or the spec of the template.`
   }
   const count = world.podsOf(set).length

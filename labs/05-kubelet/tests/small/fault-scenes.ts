@@ -50,6 +50,7 @@ export function faultScenes(scene: DefineScene): Scene[] {
       seeds: 4,
       async play(world, judge) {
         const { random, runtime } = world
+        world.admitPods()
         const pods = [world.addPod('first')]
         const deleted: Stored<Pod>[] = []
         runtime.failures = 0.1

@@ -1,7 +1,7 @@
 /** Stage 2: the kubelet starts the pods of its node, and reports their status. */
 import { hasFields } from '#kit/api/has-fields.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Scene } from '#simulation/judge/scenes.ts'
+import { RULE_OF_ADMISSION, type Scene, SOURCE_OF_ADMISSION } from '#simulation/judge/scenes.ts'
 import { whyNotStarted } from './checks.ts'
 import { LIFECYCLE } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
@@ -63,6 +63,16 @@ export function podScenes(scene: DefineScene): Scene[] {
         await judge.eventually(() => whyNotStarted(world, pod), REACTION_MS)
         const { spec } = world.runsOf(pod.metadata.uid)[0]!
         if (!hasFields(spec, fields)) judge.fail(`You have created the container from ${JSON.stringify(spec)}.`)
+      },
+    }),
+    scene('a pod with the fields of admission runs', SOURCE_OF_ADMISSION, {
+      scenario: 'A user creates a plain pod in a big cluster, and it is bound to your node.',
+      rule: `${RULE_OF_ADMISSION} Run such a pod like any other. You need not mount the volume.`,
+      async play(world) {
+        world.admitPods()
+        const pod = world.addPod('web')
+        world.start()
+        await world.running([pod])
       },
     }),
     scene('pods in two namespaces may have the same name', LIFECYCLE, {
