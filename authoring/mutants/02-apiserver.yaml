@@ -2115,6 +2115,13 @@
   file: small-api-server.ts
   find: "const seconds = options.gracePeriodSeconds ?? spec"
   replace: "const seconds = options.gracePeriodSeconds ??= spec"
+- step: "2.19"
+  name: keeps-an-ended-pod
+  mistake: Neither marks nor removes a pod that has succeeded.
+  caughtBy: a pod that has ended
+  file: small-api-server.ts
+  find: "if (old.metadata.deletionTimestamp) return old"
+  replace: "if (old.metadata.deletionTimestamp || (old as Pod).status?.phase === 'Succeeded') return old"
 - step: "2.1"
   name: selector-names-the-namespace
   mistake: Takes the namespace from the field selector of a list of namespaces.

@@ -103,6 +103,8 @@ class ApiServer implements Api {
     return this.#edit(ref, (draft) => {
       demand(ref, draft, options.preconditions)
       if (ref.kind !== 'Pod' || !draft.spec?.nodeName) return 'remove'
+      const { phase } = Object(draft.status)
+      if (phase === 'Succeeded' || phase === 'Failed') return 'remove'
       const seconds = options.gracePeriodSeconds ?? draft.spec.terminationGracePeriodSeconds
       if (seconds === 0) return 'remove'
       const mark = { deletionTimestamp: this.#server.timestamp(), deletionGracePeriodSeconds: seconds }

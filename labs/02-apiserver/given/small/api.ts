@@ -108,6 +108,9 @@ export interface Api {
    * Removes an object, and returns it. But a pod with a `spec.nodeName` and a grace period above 0 stays: the first
    * deletion gives it a `deletionTimestamp`, and the period as `deletionGracePeriodSeconds`. The period is that of the
    * request, or else the pod's `spec.terminationGracePeriodSeconds`.
+   *
+   * If a pod's `status.phase` is `Succeeded` or `Failed`, its containers have ended. You may mark such a pod like any
+   * other, or remove it at once, as Kubernetes does.
    */
   delete(ref: Ref, options: DeleteOptions): Promise<Item>
 

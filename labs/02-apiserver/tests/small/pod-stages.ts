@@ -203,6 +203,25 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'marks or removes a pod that has ended',
+      scenario: 'A user deletes two pods that have a node. One has succeeded, and the other has failed.',
+      rule: 'The deletion of a pod that has ended either marks it, or removes it at once.',
+      source: 'Pod Lifecycle, Termination of Pods',
+      async play(world) {
+        for (const phase of ['Succeeded', 'Failed']) {
+          const name = phase.toLowerCase()
+          await world.ask(create('pods', pod(name, {}, { nodeName: 'node-1' })))
+          await world.ask(patch(`pods/${name}/status`, { status: { phase } }))
+          await world.ask(remove(`pods/${name}`))
+          const request = await world.end(world.send(get(`pods/${name}`)))
+          if (request.refusal?.reason === 'NotFound') continue
+          const { metadata } = await world.answerTo(request)
+          if (!metadata.deletionTimestamp)
+            world.judge.fail(`The deleted pod ${name} still exists, and has no metadata.deletionTimestamp.`)
+        }
+      },
+    },
+    {
       title: 'marks and removes only the pod that the client means',
       scenario:
         'A client deletes a pod that has a node, with the uid of an earlier pod: before and after it is marked.',
