@@ -1,5 +1,5 @@
 /** A write to the API server as a sentence of the timeline, in the words of the lessons. */
-import type { ApiObject, EndpointSlice, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, EndpointSlice, ObjectMeta, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 import type { Write } from '../journal.ts'
 import { YOU } from './messages.ts'
@@ -33,7 +33,10 @@ export function describeChange({ by, before, after }: Write): string {
 }
 
 /** "the pod web", "the Service shop/web" */
-export function titleOf({ kind, metadata: { namespace, name } }: Stored<ApiObject>): string {
+export function titleOf({
+  kind,
+  metadata: { namespace, name },
+}: Pick<ApiObject, 'kind'> & { readonly metadata: ObjectMeta }): string {
   const noun = kind === 'Pod' || kind === 'Node' ? kind.toLowerCase() : kind
   const isNamespaceShown = namespace && namespace !== 'default' && kind !== 'Lease'
   return `the ${noun} ${isNamespaceShown ? `${namespace}/` : ''}${name}`

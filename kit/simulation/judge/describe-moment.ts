@@ -1,6 +1,6 @@
 /**
- * The part of a report that shows the moment of a failure: the last write of the learner's code, the objects as they are
- * stored, and what that code has been told of them. The timeline tells only what has changed.
+ * The part of a report that shows the moment of a failure: the objects as they are stored, what the learner's code has
+ * been told of them, and its last write to the object concerned. The timeline tells only what has changed.
  */
 import type {
   ApiObject,
@@ -16,21 +16,11 @@ import type {
 import { controllerOf } from '#kit/api/objects.ts'
 import { titleOf } from './describe-change.ts'
 import type { FullFinding } from './finding.ts'
+import type { SentWrite } from './last-write.ts'
 import { seconds } from './timeline.ts'
 
 type AnyObject = Stored<ApiObject>
 type Fields = Readonly<Record<string, unknown>>
-
-export interface SentWrite {
-  /** "POST /api/v1/namespaces/default/pods" */
-  readonly request: string
-  readonly body: unknown
-  readonly atMs: number
-  /** Why the API server has refused the write, if it has. */
-  refusal?: string
-  /** For a needless write: the part of the stored object that it is about. */
-  readonly stored?: unknown
-}
 
 const SHOWN_OBJECTS = 8
 const MAX_BODY_LENGTH = 600
@@ -73,14 +63,15 @@ const FIELDS: Readonly<Record<string, (object: never) => Fields>> = {
   }),
 }
 
-export function describeLastWrite({ request, body, atMs, refusal, stored }: SentWrite): string {
+export function describeLastWrite({ request, body, atMs, target, refusal, stored }: SentWrite): string {
   const lines = [
     request,
     shortJson(body),
     refusal && `It was refused. ${refusal}`,
     stored && `The API server already has, in its own form: ${shortJson(stored)}`,
   ]
-  return [`Your last write until then, at ${seconds(atMs)}:`, ...lines.filter(Boolean)].join('\n')
+  const object = target ? `to ${titleOf({ kind: target.kind, metadata: target })}` : 'until then'
+  return [`Your last write ${object}, at ${seconds(atMs)}:`, ...lines.filter(Boolean)].join('\n')
 }
 
 export function describeDroppedFields(fields: ReadonlySet<string>): string {
@@ -98,8 +89,18 @@ function shortJson(value: unknown): string {
   return json.length > MAX_BODY_LENGTH ? `${json.slice(0, half)} … ${json.slice(-half)}` : json
 }
 
-/** The objects that the finding names come first. @param told what lists and watch events have shown */
-export function describeObjects(finding: FullFinding, stored: AnyObject[], told: AnyObject[]): string {
+/**
+ * The objects that the finding names come first.
+ *
+ * @param told what lists and watch events have shown
+ * @param read what the answers to `get` have shown
+ */
+export function describeObjects(
+  finding: FullFinding,
+  stored: AnyObject[],
+  told: AnyObject[],
+  read: AnyObject[],
+): string {
   const withUid = (objects: AnyObject[], { metadata }: AnyObject) =>
     objects.find((each) => each.metadata.uid === metadata.uid)
   const words = finding.message.split(/[^\w-]+/)
@@ -109,21 +110,23 @@ export function describeObjects(finding: FullFinding, stored: AnyObject[], told:
   const shown = all.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, SHOWN_OBJECTS)
   const lines = shown.map((object) => {
     const title = `${titleOf(object)} (uid ${object.metadata.uid.slice(0, UID_LENGTH)})`
-    return `${title}: ${compare(withUid(stored, object), withUid(told, object))}`
+    return `${title}: ${compare(withUid(stored, object), withUid(told, object), withUid(read, object))}`
   })
   if (all.length > shown.length) lines.push(`and ${all.length - shown.length} more`)
   return ['The objects at that moment:', ...lines].join('\n- ')
 }
 
 /** "node node-1, phase Pending. Your last list or event had node none." */
-function compare(stored: AnyObject | undefined, told: AnyObject | undefined): string {
+function compare(stored: AnyObject | undefined, told: AnyObject | undefined, read: AnyObject | undefined): string {
   const is: Fields = stored ? fieldsOf(stored) : { is: 'gone' }
   const list = (fields: Fields, names: string[]) => names.map((name) => `${name} ${fields[name] ?? 'unset'}`).join(', ')
   const now = list(is, Object.keys(is))
-  if (!told) return `${now}. No list or event has shown it to you.`
-  const known = fieldsOf(told)
+  const seen = told ?? read
+  if (!seen) return `${now}. No list or event has shown it to you.`
+  const known = fieldsOf(seen)
   const outdated = Object.keys({ ...(stored ? is : {}), ...known }).filter((name) => is[name] !== known[name])
-  return outdated.length === 0 ? now : `${now}. Your last list or event had ${list(known, outdated)}.`
+  if (outdated.length === 0) return now
+  return `${now}. Your last ${told ? 'list or event' : 'get'} had ${list(known, outdated)}.`
 }
 
 function fieldsOf(object: AnyObject): Fields {

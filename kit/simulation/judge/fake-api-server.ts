@@ -6,7 +6,7 @@
 import { type PolicyRule, ruleAllows } from '#apiserver/auth/rbac.ts'
 import { parseRequestInfo } from '#apiserver/request-info.ts'
 import { parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
-import type { ApiObject, Binding } from '#kit/api/objects.ts'
+import { type ApiObject, type Binding, controllerOf } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
 import { SMALL_RESOURCES, SMALL_SUBRESOURCES } from '#kit/api/small-resources.ts'
 import { hasReason, StatusError } from '#kit/api/status-error.ts'
@@ -20,8 +20,8 @@ import { follow } from '#simulators/api-server/watch.ts'
 import { requestOf } from '#simulators/memory-client.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
-import type { SentWrite } from './describe-moment.ts'
 import type { Caller, Judge } from './judge.ts'
+import type { SentWrite, WriteTarget } from './last-write.ts'
 import type { ValidatingStore } from './validating-store.ts'
 
 /** A request of the learner's code. */
@@ -111,8 +111,10 @@ export class FakeApiServer implements ApiServer {
   refuses: (request: SeenRequest) => boolean = () => false
   /** Is called directly after a request was carried out. */
   onServed: (request: SeenRequest) => void = () => {}
-  /** The last write of the learner's code that has arrived. */
-  lastWrite: SentWrite | undefined
+  /** The writes of the learner's code that have arrived, the oldest first. */
+  readonly writes: SentWrite[] = []
+  /** The write that is being served right now. A problem that is reported meanwhile belongs to it. */
+  presentWrite: SentWrite | undefined
   observer: ServerObserver | undefined
   /** For each open watch, how to send it a BOOKMARK. */
   readonly #bookmarkSenders = new Set<() => void>()
@@ -133,10 +135,15 @@ export class FakeApiServer implements ApiServer {
     const call = sent as JudgedCall
     this.observer?.arrives(call)
     const write = asSentWrite(call, this.#judge.nowMs)
-    if (call.method !== 'GET') this.lastWrite = write
+    const isWrite = call.method !== 'GET'
+    if (isWrite) {
+      this.writes.push(write)
+      this.presentWrite = write
+    }
     try {
       const request = describeCall(call)
       const { verb, resource, name, subresource } = request
+      if (isWrite) write.target = this.#targetOf(request, call.body)
       if (!resource || !['', ...SMALL_SUBRESOURCES].includes(subresource) || (verb === 'delete' && !name)) {
         const served = `${SMALL_RESOURCES.map(({ plural }) => plural).join(', ')}; ${SMALL_SUBRESOURCES.join(', ')}`
         throw new Error(`It serves ${served}. It deletes one object at a time.`)
@@ -153,6 +160,9 @@ export class FakeApiServer implements ApiServer {
       return this.#judge.actFor(call.caller, () => {
         const query = queryOf(call)
         const answer = verb === 'watch' ? this.#watch(resource, call, query) : this.#answer(call, query)
+        // A new object has its uid, and perhaps its name, only now.
+        if (verb === 'create' && !subresource && answer.kind === 'object')
+          write.target = this.#targetOf(request, answer.object)
         if (verb === 'list' || verb === 'watch') this.#judge.record(`you ${verb}ed ${resource.plural}`)
         this.onServed(request)
         return answer
@@ -175,7 +185,18 @@ export class FakeApiServer implements ApiServer {
       }
       const status = error instanceof StatusError ? error : new StatusError(400, 'BadRequest', describeError(error))
       return { kind: 'object', code: status.code, object: { ...status.toStatus() } }
+    } finally {
+      if (isWrite) this.presentWrite = undefined
     }
+  }
+
+  /** @param sent the object of the request, which has the name if the path has none */
+  #targetOf({ resource, namespace, name: nameInPath }: SeenRequest, sent: unknown): WriteTarget | undefined {
+    const name = nameInPath ?? (sent as ApiObject | undefined)?.metadata?.name
+    if (!resource || !name) return undefined
+    const stored = this.#store.find(storeName(resource), namespace, name)
+    const ownerUid = stored && controllerOf(stored)?.uid
+    return { kind: resource.kind, namespace, name, uid: stored?.metadata.uid, ownerUid }
   }
 
   #checkPermission(request: SeenRequest, call: JudgedCall): void {

@@ -23,6 +23,7 @@ import { asSentWrite, FakeApiServer, type SeenRequest, sentenceOf } from './fake
 import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
 import { about, type FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
+import { lastWriteAbout } from './last-write.ts'
 import { YOU } from './messages.ts'
 import type { ToldObjects } from './told-objects.ts'
 import { ValidatingStore } from './validating-store.ts'
@@ -275,7 +276,7 @@ export class FakeCluster implements SimulatedTime {
       if (!write) return undefined
       // The report shows this write, although it has not arrived yet.
       const call = this.#connection.calls[this.requests.indexOf(write)]!
-      this.server.lastWrite = { ...asSentWrite(call, this.elapsedMs), stored: this.#storedPartOf(write) }
+      this.server.presentWrite = { ...asSentWrite(call, this.elapsedMs), stored: this.#storedPartOf(write) }
       this.judge.record(`you send a request to ${sentenceOf(write)}`)
       this.judge.report(`Nothing has changed, but you send a request to ${sentenceOf(write)}.`, write.caller)
       return undefined
@@ -294,15 +295,15 @@ export class FakeCluster implements SimulatedTime {
     )
   }
 
-  /** For `judge.describeMoment`: the objects of these kinds, and the last write of the learner's code. */
+  /** For `judge.describeMoment`: the objects of these kinds, and the write that the finding is about. */
   protected describeMoment(finding: FullFinding, kinds: readonly Resource[]): string[] {
     const stored = kinds.flatMap((kind) => this.list<ApiObject>(kind))
     const told = kinds.flatMap((kind) => this.told.list<ApiObject>(kind))
-    const { lastWrite } = this.server
+    const lastWrite = this.server.presentWrite ?? lastWriteAbout(finding, this.server.writes)
     const { droppedFields } = this.#store
     return [
       ...(droppedFields.size > 0 ? [describeDroppedFields(droppedFields)] : []),
-      ...(stored.length + told.length > 0 ? [describeObjects(finding, stored, told)] : []),
+      ...(stored.length + told.length > 0 ? [describeObjects(finding, stored, told, this.told.lastGets())] : []),
       ...(lastWrite ? [describeLastWrite(lastWrite)] : []),
     ]
   }

@@ -119,6 +119,7 @@ export class FakeConnection {
     const error = answer.code >= 400 ? StatusError.from(answer.object as unknown as Status) : undefined
     if (isWrite(request)) this.refusal = error && { request: text, reason: error.reason }
     if (error) throw error
+    if (request.verb === 'get' && request.subresource !== 'scale') this.told.hearGet(answer.object as Stored<object>)
     if (request.verb === 'list') {
       const { resource, namespace } = request
       const isCovered = (object: Stored<object>) =>

@@ -1,5 +1,5 @@
 /**
- * What a component has been told: the objects of the answers and watch events that have reached it.
+ * What a component has been told: the objects of the lists and watch events that have reached it.
  *
  * This is the best cache that the component could have. Its own variables are never looked at.
  */
@@ -10,6 +10,8 @@ type AnyObject = Stored<object>
 
 export class ToldObjects {
   readonly #byResource = new Map<Resource, Map<string, AnyObject>>()
+  /** By uid: the answer to the last `get`. Such an answer is not part of a cache. */
+  readonly #lastGets = new Map<string, AnyObject>()
 
   list<T>(resource: Resource): Stored<T>[] {
     return [...this.#of(resource).values()] as Stored<T>[]
@@ -28,9 +30,19 @@ export class ToldObjects {
     else this.#of(resource).set(objectKey(object), object)
   }
 
+  hearGet(object: AnyObject): void {
+    this.#lastGets.set(object.metadata.uid, object)
+  }
+
+  /** Each object that the component has read with `get`, as it was in the last answer. */
+  lastGets(): AnyObject[] {
+    return [...this.#lastGets.values()]
+  }
+
   /** A component that has crashed knows nothing. */
   clear(): void {
     this.#byResource.clear()
+    this.#lastGets.clear()
   }
 
   #of(resource: Resource): Map<string, AnyObject> {

@@ -55,8 +55,12 @@ export class SimStore {
     return namespace ? all.filter((object) => object.metadata.namespace === namespace) : all
   }
 
+  find(resource: string, namespace: string | undefined, name: string): SimObject | undefined {
+    return this.#objects.get(resource)?.get(objectKey({ metadata: { ...(namespace && { namespace }), name } }))
+  }
+
   get(resource: string, namespace: string | undefined, name: string): SimObject {
-    const found = this.#objects.get(resource)?.get(objectKey({ metadata: { ...(namespace && { namespace }), name } }))
+    const found = this.find(resource, namespace, name)
     if (!found) throw notFound(this.traitsOf(resource, namespace).resource, name)
     return found
   }

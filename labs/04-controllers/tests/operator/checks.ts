@@ -78,8 +78,8 @@ export const hasStatus: WebsiteCheck = (observed, key) => {
   const ready = find<Deployment>(observed, resources.deployments, key)?.status?.readyReplicas ?? 0
   if ((status?.readyReplicas ?? 0) === ready) return undefined
   return (
-    `The Deployment ${key} has ${ready} ready replicas, ` +
-    `and the Website's status.readyReplicas is ${status?.readyReplicas}.`
+    `The Website ${key} has the status.readyReplicas ${status?.readyReplicas}, ` +
+    `and its Deployment has ${ready} ready replicas.`
   )
 }
 
@@ -89,7 +89,7 @@ export const hasRecord: WebsiteCheck = (observed, key) => {
   const addresses = observed.dns.recordsOf(host).map((record) => record.address)
   if (addresses.length === 1 && addresses[0] === address) return undefined
   const has = addresses.length === 0 ? 'no DNS record' : `DNS records for: ${addresses.join(', ')}`
-  return `${host} has ${has}. It needs exactly one, for ${address}, the cluster IP of the Service ${key}.`
+  return `${host} has ${has}. It needs exactly one, for ${address}, the cluster IP of the Website's Service.`
 }
 
 export const isComplete: WebsiteCheck = (observed, key) =>

@@ -9,8 +9,9 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
-import { describeLastWrite, type SentWrite } from '#simulation/judge/describe-moment.ts'
+import { describeLastWrite } from '#simulation/judge/describe-moment.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
+import { lastWriteAbout, type SentWrite, type WriteTarget } from '#simulation/judge/last-write.ts'
 import type { Fault } from '#simulation/moves.ts'
 import type { StartComponent } from '#simulation/programs.ts'
 import { CHILDREN, find, type WebsiteCheck } from './checks.ts'
@@ -47,7 +48,7 @@ export class OperatorWorld {
   readonly #judge: Judge
   #writesBeforeAction = 0
   #lagMs = 0
-  #lastWrite: SentWrite | undefined
+  readonly #sentWrites: SentWrite[] = []
 
   private constructor(judge: Judge) {
     this.#judge = judge
@@ -80,7 +81,7 @@ export class OperatorWorld {
         operator: ({ client, clock }) =>
           world.cluster &&
           judge.start(start, {
-            client: observeClient(client, judge, (description, body) => world.#requested(description, body)),
+            client: observeClient(client, judge, (...write) => world.#requested(...write)),
             dns: world.dns.providerFor(clock),
             clock: withWatchedTimers(clock, judge),
             log: judge.log,
@@ -170,10 +171,10 @@ export class OperatorWorld {
       },
       runUntil: (isDone, ms) => this.#runUntil(isDone, ms),
     })
-    this.#judge.describeMoment = ({ message }) => [
-      ...describeWebsite(this, message),
-      ...(this.#lastWrite ? [describeLastWrite(this.#lastWrite)] : []),
-    ]
+    this.#judge.describeMoment = (finding) => {
+      const lastWrite = lastWriteAbout(finding, this.#sentWrites)
+      return [...describeWebsite(this, finding.message), ...(lastWrite ? [describeLastWrite(lastWrite)] : [])]
+    }
     const problemOf = createWriteRules(this.dns)
     cluster.journal.onWrite((write) => {
       const isChild = CHILDREN.some(({ plural }) => plural === write.resource)
@@ -185,9 +186,9 @@ export class OperatorWorld {
     })
   }
 
-  #requested(description: string, body: unknown): void {
+  #requested(description: string, body: unknown, target?: WriteTarget): void {
     this.requests.push(description)
-    this.#lastWrite = { request: description, body, atMs: this.#judge.nowMs }
+    this.#sentWrites.push({ request: description, body, target, atMs: this.#judge.nowMs })
   }
 
   #wrote(description: string): void {
