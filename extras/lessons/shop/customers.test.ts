@@ -9,8 +9,8 @@ function isTimeoutExcused(second: number, deletionSeconds: readonly number[]): b
   return isExcused(visit, writes)
 }
 
-it('excuses a timeout only in the seconds after a pod has gone', () => {
-  expect([50, 55, 70].map((second) => isTimeoutExcused(second, [10, 50]))).toEqual([true, true, false])
+it('excuses a timeout only for as long as right controllers and a right proxy may need after a deletion', () => {
+  expect([50, 89, 91].map((second) => isTimeoutExcused(second, [10, 50]))).toEqual([true, true, false])
 })
 
 it('excuses no timeout if no pod was deleted', () => {

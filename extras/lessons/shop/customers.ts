@@ -12,8 +12,11 @@ export const USUAL_PER_SECOND = 6
 const SAMPLE_EVERY_MS = 100
 /** A shop counts as open when it has served everybody for this long. */
 const STEADY_MS = 3_000
-/** A proxy may take this long to drop a pod that is gone, and no manifest can help that. */
-export const STALE_RULES_MS = 15_000
+/**
+ * The rules may lead to a deleted pod for this long, and no manifest can help that. Step 4.18 gives the controllers 30
+ * seconds to change the EndpointSlice, and step 6.14 gives the proxy 10 seconds to notice the change.
+ */
+export const STALE_RULES_MS = 40_000
 
 export interface CustomerSummary {
   readonly areAllServed: boolean
