@@ -11,6 +11,14 @@ it('the version in package.json is higher than that of every recorded release', 
   expect(Object.keys(COMMIT_OF_VERSION).filter(isNotLower)).toEqual([])
 })
 
+it('the changelog begins with this version, and each of its other versions is recorded', () => {
+  const changelog = readFileSync(join(repositoryRoot, 'CHANGELOG.md'), 'utf8')
+  const versions = [...changelog.matchAll(/^## (\d+\.\d+\.\d+)\s*$/gm)].map(([, version]) => version)
+  // The changelog has no sections for the versions before 1.0.
+  const recorded = Object.keys(COMMIT_OF_VERSION).filter((version) => !version.startsWith('0.'))
+  expect(versions).toEqual([versionNumber(), ...recorded])
+})
+
 it('the manual names releases by their versions, and never by their commits', () => {
   const docs = join(repositoryRoot, 'docs')
   for (const page of listFolder(docs).filter((name) => name.endsWith('.md'))) {

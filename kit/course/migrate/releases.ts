@@ -1,5 +1,7 @@
 /** The commit of each release by its version, the newest first. docs/maintaining.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
+  '2.1.0': '53c5c5b6',
+  '2.0.0': 'd33c09c1',
   '1.6.0': 'c2d25fa0',
   '1.5.0': '7c9aae8b',
   '1.4.0': 'df58f901',
@@ -30,6 +32,7 @@ export type RecordedCommit = (typeof RECORDED_STUBS)[number]
 
 /** Releases that need no record of their own. */
 export const SAME_STUBS: Partial<Record<RecordedCommit, RecordedCommit>> = {
+  '53c5c5b6': 'd33c09c1',
   df58f901: 'ab5af62c',
   '202c6e95': 'ab5af62c',
   '827ad346': 'ab5af62c',
