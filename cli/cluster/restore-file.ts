@@ -1,9 +1,8 @@
 /** `npm run cluster -- restore FILE`: gives a stopped cluster the objects of a file of `etcdctl snapshot save`. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
 import { forgetAccepted } from '#cluster/data/accepted-code.ts'
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { replaceEtcdData, setAsideMembers } from '#cluster/data/etcd-copies.ts'
+import { createRestoreDraft, removeRestoreDrafts } from '#cluster/data/restore-draft.ts'
 import { checkSnapshotFile, writeMembers } from '#cluster/data/snapshot-members.ts'
 import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
@@ -14,7 +13,7 @@ import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { UsageError } from '#terminal/usage-error.ts'
 
-/** The caller holds the cluster's lock. */
+/** The caller holds the cluster's lock, and has removed the draft of an earlier restore. */
 export async function restoreFile(directory: ClusterDirectory, file: string): Promise<void> {
   const { name } = directory
   const members = membersOf(directory)
@@ -24,7 +23,7 @@ export async function restoreFile(directory: ClusterDirectory, file: string): Pr
     throw new UsageError(`${file} cannot be restored, so nothing has changed: ${describeError(error)}.`)
   }
   const volume = await ownVolume(directory)
-  const draft = mkdtempSync(join(directory.root, 'restore-'))
+  const draft = createRestoreDraft(directory)
   let setAside: string | undefined
   try {
     await writeMembers(file, members, draft)
@@ -32,9 +31,9 @@ export async function restoreFile(directory: ClusterDirectory, file: string): Pr
       ? await replaceDataInVolume(createEngineClient(), directory, volume, draft)
       : replaceEtcdData(directory.data, draft)
   } finally {
-    rmSync(draft, { recursive: true, force: true })
+    removeRestoreDrafts(directory)
   }
-  // A folder that etcdctl has written here would refuse the next start, although the data is in the volume now.
+  // A folder that etcdutl has written here would refuse the next start, although the data is in the volume now.
   if (volume) setAsideMembers(directory.data)
   const wayBack = readWayBack(directory)
   if (wayBack) recordWayBack(directory, { ...wayBack, inVolume: volume !== undefined, isLatestRun: false })
@@ -56,7 +55,7 @@ function membersOf(directory: ClusterDirectory) {
   const members = readLayout(directory.layoutFile)?.etcdMembers
   if (!members) throw mustStartFirst(name)
   if (members.length === 0) {
-    throw new UsageError(`The cluster "${name}" uses the etcd of --etcd-endpoints, so restore that one with etcdctl.`)
+    throw new UsageError(`The cluster "${name}" uses the etcd of --etcd-endpoints, so restore that one with etcdutl.`)
   }
   return members
 }

@@ -1,5 +1,5 @@
 /** @module-tag own-process */
-import { chownSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { chownSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -52,6 +52,29 @@ it.runIf(process.getuid?.() === 0)('gives the restored files to the user behind 
   for (const name of ['SUDO_UID', 'SUDO_GID']) vi.stubEnv(name, String(nobody))
   await restore({ name: 'default', isNamed: false }, '')
   expect(statSync(join(directory.data, 'etcd-1/wal')).uid).toBe(nobody)
+})
+
+it('says to restart the programs that watch the cluster, because a copy has the revisions of its time', async () => {
+  const { output } = damagedCluster()
+  await restore({ name: 'default', isNamed: false }, '')
+  expect(output()).toContain('Restart all programs that watch this cluster')
+})
+
+it('looks for a file in the folder in which the command was typed', async () => {
+  const { directory } = damagedCluster()
+  const restoreFile = () => restore({ name: 'default', isNamed: false }, 'backup.db')
+  writeFiles(directory.logs, [['backup.db', '']])
+  await expect(restoreFile()).rejects.toThrow('There is no file or copy "backup.db"')
+  vi.stubEnv('INIT_CWD', directory.logs)
+  await expect(restoreFile()).rejects.toThrow('has not been started yet')
+})
+
+it('removes the drafts of restores that were killed', async () => {
+  const { directory } = damagedCluster()
+  const drafts = ['restore-draft', 'restore-a1B2c3']
+  for (const draft of drafts) writeFiles(directory.root, [[`${draft}/etcd-1/snap`, 'Secrets']])
+  await restore({ name: 'default', isNamed: false }, '')
+  expect(drafts.filter((draft) => existsSync(join(directory.root, draft)))).toEqual([])
 })
 
 it('does not call data clean that it had set aside', async () => {

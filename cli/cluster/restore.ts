@@ -3,9 +3,11 @@
  * that a restore has set aside. For a snapshot's file, see `restore-file.ts`.
  */
 import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { forgetAccepted } from '#cluster/data/accepted-code.ts'
 import { type ClusterDirectory, clusterDirectory, deleteCommand } from '#cluster/data/cluster-directory.ts'
 import { dateOfCopy, isCopyName, isSetAside, restoreEtcdData } from '#cluster/data/etcd-copies.ts'
+import { removeRestoreDrafts } from '#cluster/data/restore-draft.ts'
 import { commandFor, readWayBack, recordWayBack } from '#cluster/data/way-back.ts'
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import { volumeOf } from '#cluster/host/host-volume.ts'
@@ -21,9 +23,7 @@ import { demandName } from './demand-name.ts'
 export async function restore({ name, isNamed }: { name: string; isNamed: boolean }, wanted: string): Promise<void> {
   const directory = clusterDirectory(name)
   if (!isNamed) demandName(`restore ${wanted}`.trim())
-  const isFile = wanted !== '' && !isCopyName(wanted)
-  if (isFile && !existsSync(wanted))
-    throw new UsageError(`There is no file or copy "${wanted}", so nothing has changed.`)
+  const file = wanted === '' || isCopyName(wanted) ? undefined : findFile(wanted)
   await demandRightsFor(directory)
   const lock = await lockCluster(directory, 'command')
   const isRunning = () => new UsageError(`The cluster "${name}" is running. Stop it first: ${commandFor(name, 'down')}`)
@@ -33,13 +33,21 @@ export async function restore({ name, isNamed }: { name: string; isNamed: boolea
   }
   try {
     if ((await orphanedComponents(directory)).length > 0) throw isRunning()
+    removeRestoreDrafts(directory)
     // That file brings etcd's storage, which other subcommands do not need.
-    if (isFile) await (await import('./restore-file.ts')).restoreFile(directory, wanted)
+    if (file) await (await import('./restore-file.ts')).restoreFile(directory, file)
     else await restoreCopy(directory, wanted)
   } finally {
     handOverCluster(directory)
     lock.release()
   }
+}
+
+/** npm runs a script in the kit's folder, and tells in INIT_CWD where the command was typed. */
+function findFile(typed: string): string {
+  const file = [resolve(process.env.INIT_CWD ?? '.', typed), resolve(typed)].find(existsSync)
+  if (!file) throw new UsageError(`There is no file or copy "${typed}", so nothing has changed.`)
+  return file
 }
 
 async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise<void> {
@@ -71,6 +79,7 @@ async function restoreCopy(directory: ClusterDirectory, wanted: string): Promise
   console.log(`The cluster "${name}" has its objects of ${dateOfCopy(restored)} again. You can start it now.`)
   if (wayBack && isSetAside(restored))
     console.log('This data was set aside after your code had run on it, so it may be damaged.')
+  console.log('Restart all programs that watch this cluster, such as an operator. They would not notice the restore.')
   console.log('A restore does not change the files in its volumes.')
   if (setAside)
     console.log(`The data that it had until now is set aside. To undo this: ${command(`restore ${setAside}`)}`)

@@ -5,6 +5,7 @@ import { refuseForeignData, refuseRealDatabase } from '#etcd/given/server/foreig
 import { counted } from '#kit/counted.ts'
 import { type ClusterDirectory, createDirectories, deleteCommand, readJsonFile } from '../data/cluster-directory.ts'
 import { finishRestore, membersIn } from '../data/etcd-copies.ts'
+import { removeRestoreDrafts } from '../data/restore-draft.ts'
 import { foundersOf, membersInFolder } from '../data/stored-members.ts'
 import { volumeOf } from '../host/host-volume.ts'
 import { membersInVolume } from '../host/volume-data.ts'
@@ -21,6 +22,7 @@ export async function chooseLayout(
   addresses: Pick<LayoutOptions, 'claimNetwork' | 'nodeAddresses'>,
 ): Promise<ClusterLayout> {
   createDirectories(directory)
+  removeRestoreDrafts(directory)
   if (finishRestore(directory.data)) warn(RESTORE_FINISHED)
   if (!options.etcdEndpoints && !hasSmallData(directory)) refuseForeignFolders(directory)
   const portBefore = readJsonFile<ClusterLayout>(directory.layoutFile)?.apiServerPort

@@ -123,7 +123,7 @@ function automaticCopies(data: string): string[] {
   return listCopies(data).filter((name) => !isSetAside(name))
 }
 
-/** The names of the members' folders. `member` is what `etcdctl snapshot restore` writes into its `--data-dir`. */
+/** The names of the members' folders. `member` is what `etcdutl snapshot restore` writes into its `--data-dir`. */
 export function membersIn(folder: string): string[] {
   return namesIn(folder, /^(etcd-\d|member)$/)
 }

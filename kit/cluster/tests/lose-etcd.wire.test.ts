@@ -5,7 +5,7 @@
  * @module-tag own-process
  */
 import { execFile } from 'node:child_process'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
@@ -20,6 +20,7 @@ import { describeWith } from '#testing/tools.ts'
 import { createKitFolder } from '#tests/testing/kit-folder.ts'
 import { despiteElections } from '#tests/testing/test-cluster.ts'
 import { clusterDirectory } from '../data/cluster-directory.ts'
+import { createRestoreDraft } from '../data/restore-draft.ts'
 import { readLayout } from '../network/layout.ts'
 
 const START = ['up', '--detach', '--runtime', 'fake', '--nodes', '1']
@@ -114,6 +115,7 @@ describeWith(['etcd', 'etcdctl'], 'a cluster that loses the data of etcd', () =>
   it('comes back from a snapshot that has been through the real etcd', { timeout: TIMEOUT_MS }, async () => {
     await eventually(() => etcdctl('etcd-1', 'snapshot', 'save', backup), WITHIN_MS)
     await createOrder('order-2')
+    const { resourceVersion } = (await eventually(() => connect().list(resources.configMaps), WITHIN_MS)).metadata
     await type(0, 'cluster', 'down')
 
     const before = readFiles(directory.data)
@@ -123,8 +125,14 @@ describeWith(['etcd', 'etcdctl'], 'a cluster that loses the data of etcd', () =>
 
     writeFileSync(backup, await throughRealEtcd(backup))
     expect(await type(0, 'cluster', 'restore', 'backup.db')).toMatch(/To undo this: .* restore \S+-set-aside/)
+    const draft = createRestoreDraft(directory)
     await type(0, ...START)
+    expect(existsSync(draft)).toBe(false)
     expect(await orders()).toEqual(['order-1'])
+
+    // A client that has seen the lost order must list again.
+    const resumed = connect().watch(resources.configMaps, { resourceVersion }, AbortSignal.timeout(WITHIN_MS))
+    await expect(Array.fromAsync(resumed)).rejects.toMatchObject({ reason: 'Expired' })
   })
 
   it('refuses a folder that etcdctl has restored, with a command that works', { timeout: TIMEOUT_MS }, async () => {

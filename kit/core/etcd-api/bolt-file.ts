@@ -1,5 +1,5 @@
 /**
- * Files of bbolt, the database inside etcd: what `etcdctl snapshot save` saves and `etcdctl snapshot restore` expects.
+ * Files of bbolt, the database inside etcd: what `etcdctl snapshot save` saves and `etcdutl snapshot restore` expects.
  *
  * A file is an array of pages. The first two are meta pages, which name the root; from there on it is B+ trees: branch pages lead to leaf pages, which
  * hold keys and values in order. The root tree's values are buckets, each a tree of its own; etcd has one for each kind of data. Whatever does not fit
@@ -152,6 +152,14 @@ export function readBoltFile(bytes: Buffer): BoltBuckets {
     buckets.set(key.toString(), readBucket(reader, value))
   }
   return buckets
+}
+
+/** How much of a file `checkBoltHead` needs. */
+export const BOLT_HEAD_BYTES = 2 * PAGE_BYTES
+
+/** Throws as `readBoltFile` does, unless these bytes are the beginning of a bbolt file. */
+export function checkBoltHead(head: Buffer): void {
+  newestMeta(head)
 }
 
 interface Reader {

@@ -2,7 +2,7 @@
  * A snapshot file as etcd saves it: its database (`bolt-file.ts`), then the SHA-256 of that.
  *
  * One bucket holds the versions of all keys (`key-bucket.ts`); others hold leases, alarms, members, and how far the log was applied. Because the file is
- * etcd's own, `etcdctl snapshot restore` makes a real etcd of our data, and we can begin with a real one's.
+ * etcd's own, `etcdutl snapshot restore` makes a real etcd of our data, and we can begin with a real one's.
  * Source: etcd `server/storage/schema`, `server/etcdserver/api/v3rpc/maintenance.go` (Snapshot).
  */
 import { createHash } from 'node:crypto'
@@ -78,9 +78,14 @@ export function readSnapshotFile(bytes: Buffer): SnapshotContents {
     -1,
     ...['scheduledCompactRev', 'finishedCompactRev'].map((name) => longOf(meta.get(name))),
   )
-  const versions = keptVersions(items('key').map(decodeVersion), compactRevision)
+  // `etcdutl snapshot restore --bump-revision` adds an entry without a value. Its revision is also the compacted one.
+  const written = items('key').filter(({ value }) => value.length > 0)
+  const versions = keptVersions(written.map(decodeVersion), compactRevision)
+  const revision = Math.max(1, compactRevision, versions.at(-1)?.revision ?? 0)
+  if (!Number.isSafeInteger(revision))
+    throw new Error('its revision is 2^53 or more, and our etcd cannot count that far')
   return {
-    revision: Math.max(1, compactRevision, versions.at(-1)?.revision ?? 0),
+    revision,
     compactRevision,
     versions,
     leases: items('lease').map(({ value }) => leaseOf(value)),
@@ -90,6 +95,15 @@ export function readSnapshotFile(bytes: Buffer): SnapshotContents {
     appliedIndex: Math.max(0, longOf(meta.get('consistent_index'))),
     term: Math.max(0, longOf(meta.get('term'))),
   }
+}
+
+/**
+ * Moves the data to a later revision, and compacts all earlier ones. The keys keep their values and their `modRevision`.
+ * Source: `etcdutl snapshot restore --bump-revision N --mark-compacted`.
+ */
+export function bumpRevision(contents: SnapshotContents, atLeast: number): SnapshotContents {
+  const revision = Math.max(atLeast, contents.revision + 1)
+  return { ...contents, revision, compactRevision: revision, versions: keptVersions(contents.versions, revision) }
 }
 
 /** The database, if its digest is right. A copy of a running etcd's file has none: its length is a multiple of 512. */

@@ -1,6 +1,6 @@
 /**
  * Data that a member does not recognise never counts as no data. Otherwise, a member would start empty in a folder that
- * `etcdctl snapshot restore` has just written, and all keys would seem to be lost.
+ * `etcdutl snapshot restore` has just written, and all keys would seem to be lost.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -37,7 +37,7 @@ export function refuseRealDatabase(directory: string, restoreCommand = USUAL_COM
   const database = join(directory, REAL_DATABASE)
   if (!existsSync(database)) return
   throw new Error(
-    `${directory} has data in the format of the real etcd, as "etcdctl snapshot restore" writes it. Our members cannot ` +
+    `${directory} has data in the format of the real etcd, as "etcdutl snapshot restore" writes it. Our members cannot ` +
       `start with it, and have changed nothing. To give a stopped cluster this data:\n    ${restoreCommand(database)}`,
   )
 }

@@ -9,7 +9,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import type { Log } from '#kit/contracts/log.ts'
-import { readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
+import { bumpRevision, readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
 import type { MachineContents } from '../snapshot/content.ts'
 import type { Disk } from '../wal/disk.ts'
 import type { ClusterConfiguration } from './cluster.ts'
@@ -18,6 +18,11 @@ import { Storage } from './storage.ts'
 
 export interface InitialSnapshot {
   readonly file: string
+  /**
+   * The member begins at this revision, or just above the file's if that is higher, and all earlier revisions count as
+   * compacted. Default: it begins at the file's revision, with the file's history.
+   */
+  readonly bumpTo?: number
   readonly cluster: ClusterConfiguration
   readonly disk: Disk
   readonly dataDirectory: string
@@ -30,7 +35,8 @@ const FIRST = { index: 1, term: 1 } as const
  * Writes the file's content into an empty data directory. If the directory is not empty, the member has started before,
  * and nothing is changed.
  */
-export async function beginWithSnapshot({ file, cluster, disk, dataDirectory, log }: InitialSnapshot): Promise<void> {
+export async function beginWithSnapshot(snapshot: InitialSnapshot): Promise<void> {
+  const { file, cluster, disk, dataDirectory, log } = snapshot
   if (!cluster.founders.some(({ id }) => id === cluster.self.id)) {
     throw new Error('--initial-snapshot is for members of a new cluster: one that joins gets its data from the others')
   }
@@ -38,7 +44,7 @@ export async function beginWithSnapshot({ file, cluster, disk, dataDirectory, lo
   try {
     const { hardState, entries } = found.restored
     if (found.snapshot || hardState || entries.length > 0) return
-    const contents = await readContents(file, cluster)
+    const contents = await readContents(snapshot)
     const voters = cluster.founders.map(({ id }) => id)
     await storage.save({ ...FIRST, voters, learners: [] }, contents)
     await storage.wal.append({ hardState: { term: FIRST.term, votedFor: null, commitIndex: FIRST.index }, entries: [] })
@@ -48,10 +54,12 @@ export async function beginWithSnapshot({ file, cluster, disk, dataDirectory, lo
   }
 }
 
-async function readContents(file: string, { founders }: ClusterConfiguration): Promise<MachineContents> {
+async function readContents({ file, bumpTo, cluster }: InitialSnapshot): Promise<MachineContents> {
   try {
-    const { revision, compactRevision, versions, leases, alarms } = readSnapshotFile(await readFile(file))
-    const { members, removed } = new Membership(founders).contents()
+    const saved = readSnapshotFile(await readFile(file))
+    const contents = bumpTo === undefined ? saved : bumpRevision(saved, bumpTo)
+    const { revision, compactRevision, versions, leases, alarms } = contents
+    const { members, removed } = new Membership(cluster.founders).contents()
     return { store: { revision, compactRevision, versions }, leases, alarms, members, removedMembers: removed }
   } catch (error) {
     throw new Error(`--initial-snapshot ${file}: ${error instanceof Error ? error.message : error}`)
