@@ -24,7 +24,7 @@ import { findPlace } from './places/find-place.ts'
 import { mentionWayBack, protectData } from './protect-data.ts'
 import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
-import { waitForComponents, waitForRecovery } from './wait-until-ready.ts'
+import { waitForComponents, waitForEtcdMembers, waitForRecovery } from './wait-until-ready.ts'
 
 export type BootResult = {
   /** The components that keep exiting, by their names. */
@@ -143,6 +143,7 @@ async function runBoot(boot: Boot): Promise<{ ready: boolean; podCheck: PodCheck
   const ready = await waitForComponents(boot, layout, startedMs, await machines.nodeContainers)
   if (checking) report('pods')
   const podCheck = await checking
+  if (ready) await waitForEtcdMembers(boot)
   if (ready) await waitForRecovery(boot)
   if (ready && wayBack) mentionWayBack(boot, wayBack)
   return { ready, podCheck }

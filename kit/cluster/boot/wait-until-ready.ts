@@ -2,10 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { waitUntil } from '#kit/system/wait-until.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { LAB_OF_PROGRAM, type Program } from '../components/components.ts'
 import { nameFlag } from '../data/cluster-directory.ts'
 import type { ClusterLayout } from '../network/layout.ts'
+import { etcdMembersOf } from '../operations/etcd-members.ts'
 import { untilRulesWritten } from '../readiness/proxy-readiness.ts'
 import { untilNodesReady, untilPodsAreAccepted } from '../readiness/readiness.ts'
 import { isAllSmall } from '../small/small-cluster.ts'
@@ -16,6 +18,7 @@ import { publishDns } from './publish-dns.ts'
 const READY_TIMEOUT_MS = 240_000
 /** A learner's code may never get there. */
 const OWN_CONTROLLERS_TIMEOUT_MS = 30_000
+const MEMBER_WAIT = { timeoutMs: 60_000, everyMs: 100 }
 
 /** Returns whether the cluster has become ready. */
 export async function waitForComponents(
@@ -34,6 +37,22 @@ export async function waitForComponents(
   )
   await waitForControllers(boot, layout)
   return !steps.stopped && waitForServiceRules(boot, nodeContainers)
+}
+
+/**
+ * The cluster becomes ready with a majority of etcd's members, so a missing member would go unnoticed. This waits until
+ * each one answers or exits. `waitForRecovery` then decides about those that have exited.
+ */
+export async function waitForEtcdMembers({ directory, journal, steps, warn }: Boot): Promise<void> {
+  const waits = etcdMembersOf(directory).map(async ({ name, report }) => {
+    const isAccountedFor = async () => steps.stopped || journal.hasExited(name) || (await report()) !== undefined
+    if (await waitUntil(isAccountedFor, MEMBER_WAIT)) return
+    warn(
+      `${name} does not answer, so etcd runs without this member. ` +
+        `See its log: npm run cluster -- logs ${name}${nameFlag(directory.name)}`,
+    )
+  })
+  await Promise.all(waits)
 }
 
 /**

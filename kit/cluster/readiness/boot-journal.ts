@@ -62,6 +62,11 @@ export class BootJournal {
     this.#exits.set(component, { count: this.#exitsInARow(component) + 1, lastMs, recoveredMs, how })
   }
 
+  /** Whether the component has exited, and has not recovered since. */
+  hasExited(component: string): boolean {
+    return this.#exitsInARow(component) > 0
+  }
+
   /** One diagnosis for each component that keeps exiting, by its name. */
   exiting(): Map<string, Diagnosis> {
     const logs = this.#logs().filter(({ keepsExiting }) => keepsExiting)
@@ -70,7 +75,7 @@ export class BootJournal {
 
   /** Whether a component that exited before this moment has neither recovered nor exited again since. */
   isUndecided(momentMs: number): boolean {
-    return [...this.#exits].some(([component, { lastMs }]) => lastMs < momentMs && this.#exitsInARow(component) > 0)
+    return [...this.#exits].some(([component, { lastMs }]) => lastMs < momentMs && this.hasExited(component))
   }
 
   /** Whether all processes of this program exit again and again, so that it is useless to wait for their work. */

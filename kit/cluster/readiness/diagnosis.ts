@@ -78,6 +78,11 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
       'docs/compatibility.md.',
   ],
   [
+    /has been part of this cluster before, and its data directory is empty/,
+    (who) => `${who} has lost its data, so etcd runs without this member.`,
+    'Put its folder back, or replace the member: see "Replacing a member of etcd" in docs/cluster.md.',
+  ],
+  [
     /ENOSPC|no space left|system error -122|NOSPACE|database space exceeded/i,
     (who) => `${who} cannot write: the disk is full, or was full a moment ago.`,
     'Free space on the disk of this folder, or on that of the Docker engine, which has its own in products such as ' +

@@ -115,7 +115,7 @@ describeWith(['etcd', 'etcdctl'], 'a cluster that loses the data of etcd', () =>
   it('comes back from a snapshot that has been through the real etcd', { timeout: TIMEOUT_MS }, async () => {
     await eventually(() => etcdctl('etcd-1', 'snapshot', 'save', backup), WITHIN_MS)
     await createOrder('order-2')
-    const { resourceVersion } = (await eventually(() => connect().list(resources.configMaps), WITHIN_MS)).metadata
+    const { resourceVersion } = await eventually(() => connect().list(resources.configMaps), WITHIN_MS)
     await type(0, 'cluster', 'down')
 
     const before = readFiles(directory.data)
@@ -132,7 +132,14 @@ describeWith(['etcd', 'etcdctl'], 'a cluster that loses the data of etcd', () =>
 
     // A client that has seen the lost order must list again.
     const resumed = connect().watch(resources.configMaps, { resourceVersion }, AbortSignal.timeout(WITHIN_MS))
-    await expect(Array.fromAsync(resumed)).rejects.toMatchObject({ reason: 'Expired' })
+    await expect(resumed[Symbol.asyncIterator]().next()).rejects.toMatchObject({ reason: 'Expired' })
+  })
+
+  it('names a member without data at the start', { timeout: TIMEOUT_MS }, async () => {
+    await type(0, 'cluster', 'down')
+    rmSync(join(directory.data, 'etcd-2'), { recursive: true })
+    expect(await type(1, ...START)).toMatch(/etcd-2 has lost its data.*Replacing a member of etcd/s)
+    expect(await orders()).toEqual(['order-1'])
   })
 
   it('refuses a folder that etcdctl has restored, with a command that works', { timeout: TIMEOUT_MS }, async () => {
