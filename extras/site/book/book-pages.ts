@@ -2,7 +2,7 @@
 import { wayOn } from '#course/guides/reading-path.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { type Book, type BookPage, CONTENTS_PAGE, headingOf, PRINT_PAGE, readingTime } from '#pages/guides/book.ts'
-import type { FramedPage } from '../frame/page-frame.ts'
+import type { PlannedPage } from '../frame/page-frame.ts'
 import { BOOK_TITLE } from '../frame/page-head.ts'
 import type { Exit } from './exits.ts'
 import type { Term } from './mentions.ts'
@@ -13,24 +13,22 @@ const ANSWERS_SWITCH =
   '<label hidden><input type="checkbox" role="switch" id="all-answers" autocomplete="off"> Open all answers</label>'
 const LINK_TO_PUZZLES = '<a href="puzzles.html">Puzzles</a>'
 
-/** @param texts the rendered text of each page, by its file */
-export function bookPages(
-  book: Book,
-  texts: ReadonlyMap<string, string>,
-  exits: readonly Exit[],
-  terms: readonly Term[],
-): FramedPage[] {
+/** Returns the rendered text of a page. */
+type TextOf = (page: BookPage) => string
+
+export function bookPages(book: Book, textOf: TextOf, exits: readonly Exit[], terms: readonly Term[]): PlannedPage[] {
   const pages = [
-    { file: CONTENTS_PAGE, title: BOOK_TITLE, html: contentsPage(book) },
-    { file: PRINT_PAGE, title: 'The whole book on one page', html: printPage(book, texts, terms) },
+    { file: CONTENTS_PAGE, title: BOOK_TITLE, html: () => contentsPage(book) },
+    { file: PRINT_PAGE, title: 'The whole book on one page', html: () => printPage(book, textOf, terms) },
     ...book.appendices.map((page) => ({
       ...page,
-      html: `<article class="questions">${aboveTitle(book, page)}${withChapterNames(book, texts.get(page.file)!)}</article>`,
+      html: () =>
+        `<article class="questions">${aboveTitle(book, page)}${withChapterNames(book, textOf(page))}</article>`,
     })),
     ...[...book.stops, ...book.extensions].map((page) => ({
       ...page,
       title: headingOf(page),
-      html: textPage(book, page, texts.get(page.file)! + offerExits(page, exits)),
+      html: () => textPage(book, page, textOf(page) + offerExits(page, exits)),
     })),
   ]
   return pages.map((page) => ({ ...page, bookContents: sidebar(book, page.file) }))
@@ -116,7 +114,7 @@ ${tableOfContents(book)}
 </article>`
 }
 
-function printPage(book: Book, texts: ReadonlyMap<string, string>, terms: readonly Term[]): string {
+function printPage(book: Book, textOf: TextOf, terms: readonly Term[]): string {
   const idOf = (file: string, anchor = '') => file.replace('.html', anchor && `-${anchor}`)
   const parts = partsOf(book).map(({ opening }) => opening.title)
   const runningHeads = parts.map(
@@ -124,8 +122,7 @@ function printPage(book: Book, texts: ReadonlyMap<string, string>, terms: readon
   )
   const articles = book.stops.map((stop) => {
     const { file, title, chapter } = stop
-    const text = texts
-      .get(file)!
+    const text = textOf(stop)
       .replace('</h1>', (end) => end + subtitleOf(stop))
       .replace(/<details( class="aside")?>/g, '<details$1 open>')
       .replace(/(?<=<h\d id=")[^"]+/g, (anchor) => idOf(file, anchor))

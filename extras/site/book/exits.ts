@@ -37,7 +37,7 @@ export function findExits(book: Book, course: Course): Exit[] {
 }
 
 /** A step links to its own chapter already, below its title. */
-export function withLinksToBook<Page extends FramedPage>(page: Page, exits: readonly Exit[]): Page {
+export function withLinksToBook(page: FramedPage, exits: readonly Exit[]): FramedPage {
   const links = exits
     .filter(({ file, from }) => file === page.file && file !== from.twin)
     .map(({ from }) => `<a href="${from.file}">${escapeHtml(headingOf(from))}</a>`)

@@ -8,7 +8,7 @@ import { type Book, readingPage } from '#pages/guides/book.ts'
 import { solutionPage } from '#pages/guides/guide-links.ts'
 import type { LabContent } from '../course-data/lab-data.ts'
 import { lineOfSymbol, type SourcePlace } from '../course-data/source-address.ts'
-import type { FramedPage } from '../frame/page-frame.ts'
+import type { PlannedPage } from '../frame/page-frame.ts'
 import { codeBlock } from '../markdown/code-block.ts'
 import { sidebar } from './book-pages.ts'
 
@@ -22,7 +22,7 @@ export function solutionAddress(root: string, { path, at }: SourcePlace): string
   return solutionPage(file) + line
 }
 
-export function solutionPages(root: string, { lab, stubs, hasSolutions }: LabContent, book: Book): FramedPage[] {
+export function solutionPages(root: string, { lab, stubs, hasSolutions }: LabContent, book: Book): PlannedPage[] {
   const folder = `solutions/${lab.name}/`
   const paths = hasSolutions ? Object.keys(stubs).map(solutionFile) : []
   return paths.map((path) => {
@@ -31,7 +31,7 @@ export function solutionPages(root: string, { lab, stubs, hasSolutions }: LabCon
     const stepLinks = steps.map(({ id, title }) => `<a href="${readingPage(id)}">${id} ${escapeHtml(title)}</a>`)
     const others = [...new Set(steps.flatMap(({ files }) => files))].filter((other) => other !== name)
     const otherLinks = others.map((other) => `<a href="${solutionPage(folder + other)}">${other}</a>`)
-    const html = `<article>
+    const html = () => `<article>
 <p class="above-title">${['Our solution', ...stepLinks].join(' · ')}</p>
 <h1>${name}</h1>
 ${others.length > 0 ? `<p class="byline">Other files: ${otherLinks.join(' ')}</p>` : ''}

@@ -1,9 +1,8 @@
 /** The page on which somebody removes their work from the browser. It offers the download first. */
 import { bundlePage } from '#loading/bundle-page.ts'
-import type { FramedPage } from '../frame/page-frame.ts'
 
-export function startAfreshPage(): FramedPage {
-  const html = `<article id="start-afresh">
+export function startAfreshPage(): string {
+  return `<article id="start-afresh">
 <h1>Start afresh</h1>
 <p>After a rehearsal, or before somebody else uses this browser, you can remove your work and your answers.</p>
 <h2>1. Keep a copy</h2>
@@ -20,5 +19,4 @@ your choice of colours and the data of other sites stay.</p>
 <p id="remove-result" role="status"></p>
 </article>
 <script type="module">${bundlePage(new URL('../saved-work/page/start-afresh.ts', import.meta.url))}</script>`
-  return { file: 'start-afresh.html', title: 'Start afresh', html }
 }

@@ -19,7 +19,7 @@ export interface ChapterPage {
   readonly title: string
   /** Under which the table of contents lists the page. */
   readonly chapter: string
-  readonly html: string
+  readonly html: () => string
   readonly isScreen: boolean
   /** The id of its lesson. */
   readonly lesson?: string
@@ -39,7 +39,7 @@ export function lessonPages(course: Course, renderMarkdown: RenderMarkdown): Cha
   return course.chapters.flatMap((chapter) => {
     const renderFrom = (source: string) => (markdown: string) => renderMarkdown(markdown, source)
     const render = renderFrom(`${folderOf(chapter)}/chapter.md`)
-    const page = (file: string, title: string, html: string, isScreen = false) => ({
+    const page = (file: string, title: string, html: () => string, isScreen = false) => ({
       file,
       title,
       chapter: `Lessons: ${chapter.title}`,
@@ -48,7 +48,7 @@ export function lessonPages(course: Course, renderMarkdown: RenderMarkdown): Cha
     })
     const stopPage = (stop: ChapterStop) => {
       const nextPage = pageAfter(chapter, stop)
-      const html =
+      const html = () =>
         stop.kind === 'shop'
           ? shopScreen(stop, { ...course, chapter, nextPage }, renderFrom(shopLessonFile(stop.id)))
           : screen(chapter, stop, nextPage, render)
@@ -56,16 +56,17 @@ export function lessonPages(course: Course, renderMarkdown: RenderMarkdown): Cha
     }
     const closing = closingLessonOf(chapter)
     const pages: ChapterPage[] = [
-      page(openingPage(chapter), chapter.title, opening(chapter, render)),
+      page(openingPage(chapter), chapter.title, () => opening(chapter, render)),
       ...stopsOf(chapter)
         .filter((stop) => stop !== closing)
         .map(stopPage),
-      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, course, render)),
+      page(endingPage(chapter), `${chapter.title}: the end`, () => ending(chapter, course, render)),
     ]
     if (closing) pages.push(stopPage(closing))
-    if (chapter.partEnding !== undefined) {
-      const text = renderMarkdown(chapter.partEnding, partEndingFile(chapter.part))
-      const html = partEnding(chapter, course.chapters, text, course.addresses)
+    const { partEnding: markdown } = chapter
+    if (markdown !== undefined) {
+      const text = () => renderMarkdown(markdown, partEndingFile(chapter.part))
+      const html = () => partEnding(chapter, course.chapters, text(), course.addresses)
       pages.push(page(partEndingPage(chapter), `${PART_NAMES[chapter.part]}: the end`, html))
     }
     return pages

@@ -1,20 +1,16 @@
-/** `npm run guide -- --serve`: writes the pages in memory, and serves them to a browser on this machine. */
+/** `npm run guide -- --serve`: serves the site to a browser on this machine. */
 import type { AddressInfo } from 'node:net'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createProgressLine } from '#terminal/progress-line.ts'
 import { wholeNumber } from '#terminal/usage-error.ts'
 import { serveSite } from '../build/serve-site.ts'
-import { siteFiles } from '../build/site-files.ts'
+import { siteOnRequest } from '../build/site-on-request.ts'
 
 const USUAL_PORT = '6480'
 
 /** Until the process is ended. */
 export async function serve(wanted?: string): Promise<number> {
   const port = wholeNumber('--port', wanted ?? USUAL_PORT, 0, 65_535)
-  const progress = createProgressLine(process.stdout)
-  progress.show('Writing the pages')
-  const files = await siteFiles(repositoryRoot)
-  progress.clear()
+  const files = siteOnRequest(repositoryRoot)
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
     if (wanted !== undefined || error.code !== 'EADDRINUSE') throw error
     console.log(

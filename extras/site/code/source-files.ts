@@ -18,18 +18,22 @@ const NOT_SHOWN = /^kit\/.*\.test\.ts$|^labs\/[^/]+\/tests\/hidden\//
 /** What the files of learners can import. */
 const TYPE_PACKAGES = ['kubernetes-types', '@types/node']
 
-export async function readSources(root: string, labs: readonly Lab[]): Promise<Sources> {
+export function readSources(root: string, labs: readonly Lab[]): Sources {
   const folders = [...KIT_FOLDERS, ...labs.flatMap(({ name }) => [`labs/${name}/given`, `labs/${name}/tests`])]
   const isShown = (path: string) => /\.(ts|yaml)$/.test(path) && !NOT_SHOWN.test(path)
   const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { imports: unknown }
-  const { getLibFiles } = await import('@ts-morph/common')
-  const libs = getLibFiles().filter(({ fileName }) => /^lib\.(es|decorators)/.test(fileName))
   return new Map([
     ['package.json', JSON.stringify({ imports })],
     ...folders.flatMap((folder) => readFolder(join(root, folder), folder, isShown)),
     ...TYPE_PACKAGES.flatMap((name) => packageTypes(root, name)),
-    ...libs.map(({ fileName, text }): [string, string] => [`${LIB_FOLDER}/${fileName}`, text]),
   ])
+}
+
+/** The types of JavaScript itself. They come with TypeScript's compiler, which takes a moment to load. */
+export async function readLibraryTypes(): Promise<Sources> {
+  const { getLibFiles } = await import('@ts-morph/common')
+  const libs = getLibFiles().filter(({ fileName }) => /^lib\.(es|decorators)/.test(fileName))
+  return new Map(libs.map(({ fileName, text }) => [`${LIB_FOLDER}/${fileName}`, text]))
 }
 
 function packageTypes(root: string, name: string): [string, string][] {

@@ -77,3 +77,10 @@ export interface SavedFile {
 
 /** The data of a lab before the modules of its tests are collected. */
 export type LabContent = Omit<LabData, 'importable' | 'importableInWhole' | 'changedSteps'>
+
+/** The content of a lab takes a moment, because its stubs are generated. So it is made when a page needs it. */
+export interface LazyLab {
+  readonly lab: Lab
+  readonly hasSolutions: boolean
+  readonly content: () => LabContent
+}

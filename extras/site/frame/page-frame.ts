@@ -22,6 +22,11 @@ export interface FramedPage {
   readonly bookContents?: string
 }
 
+/** A page whose HTML is made when it is asked for. All else is known at once, so that other pages can list it. */
+export interface PlannedPage extends Omit<FramedPage, 'html'> {
+  readonly html: () => string
+}
+
 /**
  * A link can bring somebody else's code, which runs in a Worker. The Worker inherits this policy, so the code cannot
  * use `fetch` or a socket, and loads nothing from another site. `file:` is for a site in a folder. Workers start from

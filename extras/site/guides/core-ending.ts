@@ -7,8 +7,8 @@ import { coreSteps, FINALE_OF_LABS, labAfter } from '#course/core.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { type Book, readingPage } from '#pages/guides/book.ts'
 import type { GuidePage } from '#pages/guides/guide-pages.ts'
-import type { LabContent } from '../course-data/lab-data.ts'
-import type { FramedPage, ListedPage } from '../frame/page-frame.ts'
+import type { LabContent, LazyLab } from '../course-data/lab-data.ts'
+import type { ListedPage, PlannedPage } from '../frame/page-frame.ts'
 import { endingPage, labCard, stepLists } from './lab-parts.ts'
 
 /** The components of this lab and of the later ones run on each node. */
@@ -16,12 +16,20 @@ const FIRST_LAB_OF_MUSCLE = 5
 
 /** @param lastStep the page of the core's last step */
 export function coreEnding(
-  { lab, tasks }: LabContent,
+  { lab, content }: LazyLab,
   labs: readonly Lab[],
   lastStep: GuidePage,
   book: Book,
-): FramedPage & ListedPage {
-  const title = `The end of the core of lab ${lab.number}`
+): PlannedPage & ListedPage {
+  const html = () => article(content(), labs, lastStep, book)
+  return { file: endingPage(lab), title: titleOf(lab), chapter: lastStep.chapter, html }
+}
+
+function titleOf(lab: Lab): string {
+  return `The end of the core of lab ${lab.number}`
+}
+
+function article({ lab, tasks }: LabContent, labs: readonly Lab[], lastStep: GuidePage, book: Book): string {
   const steps = coreSteps(lab)
   const parts = tasks.filter(({ step, isChore }) => lab.core.steps.includes(step) && !isChore)
   const points = steps.reduce((sum, step) => sum + step.points, 0)
@@ -29,8 +37,8 @@ export function coreEnding(
   const onward = next
     ? `<a class="begin" href="lab-${next.number}.html">Next: lab ${next.number}, ${escapeHtml(next.title)}</a>`
     : '<a class="begin" href="map.html#labs">Next: the map</a>'
-  const html = `<article id="ending" class="lab-progress" data-counts="steps">
-<h1><span class="unless-finished">${title}</span>
+  return `<article id="ending" class="lab-progress" data-counts="steps">
+<h1><span class="unless-finished">${titleOf(lab)}</span>
 <span class="if-finished">You have finished the core of lab ${lab.number}</span></h1>
 <p class="unless-finished"><a class="begin" href="lab-${steps[0]!.id}.html">Start with step ${steps[0]!.id}</a></p>
 <p class="if-finished">${escapeHtml(lab.core.built)} You have written ${parts.length} functions, which earn ${points} points.</p>
@@ -47,7 +55,6 @@ ${linksToExperiments(lab, lastStep, book)}
 ${stepLists(lab)}
 <p>${onward}</p>
 </article>`
-  return { file: endingPage(lab), title, chapter: lastStep.chapter, html }
 }
 
 /** A teacher's own lab may have neither. */

@@ -1,5 +1,4 @@
-/** Renders all pages that come from Markdown: the documents, the labs' pages, and their twins in the book. */
-import { setImmediate as yieldToTimers } from 'node:timers/promises'
+/** All pages that come from Markdown: the documents, the labs' pages, and their twins in the book. */
 import { isInCore } from '#course/core.ts'
 import type { Chapter } from '#lessons/engine/lesson.ts'
 import { type Book, isReadingPage } from '#pages/guides/book.ts'
@@ -10,9 +9,10 @@ import { termsOf } from '../book/mentions.ts'
 import { solutionAddress } from '../book/solution-pages.ts'
 import { linksOnward } from '../book/ways-on.ts'
 import type { Sources } from '../code/source-files.ts'
-import type { LabContent } from '../course-data/lab-data.ts'
+import type { LazyLab } from '../course-data/lab-data.ts'
+import { lazy } from '../course-data/recipes.ts'
 import { type SourcePlace, sourceAddress } from '../course-data/source-address.ts'
-import type { FramedPage, ListedPage } from '../frame/page-frame.ts'
+import type { ListedPage, PlannedPage } from '../frame/page-frame.ts'
 import { linkIncidents } from '../incidents/incident-pages.ts'
 import { createLinkFinder } from '../markdown/code-links.ts'
 import type { CodeLinks } from './added-links.ts'
@@ -26,38 +26,38 @@ export interface Guides {
   readonly pages: readonly GuidePage[]
   readonly book: Book
   readonly exits: readonly Exit[]
-  readonly labs: readonly LabContent[]
+  readonly labs: readonly LazyLab[]
   readonly chapters: readonly Chapter[]
-  readonly sources: Sources
+  readonly sources: () => Sources
 }
 
-export interface RenderedGuides {
+export interface GuidePages {
   /** In the order of the table of contents. */
-  readonly listed: readonly (FramedPage & ListedPage)[]
-  readonly ofBook: readonly FramedPage[]
+  readonly listed: readonly (PlannedPage & ListedPage)[]
+  readonly ofBook: readonly PlannedPage[]
 }
 
-export async function renderGuides(guides: Guides, render: Renderer): Promise<RenderedGuides> {
+export function guidePages(guides: Guides, render: Renderer): GuidePages {
   const { pages, book } = guides
   const linksOf = createCodeLinks(guides)
-  const texts = new Map<string, string>()
-  for (const page of [...book.stops, ...book.extensions, ...book.appendices, ...pages]) {
-    // The progress line can move.
-    await yieldToTimers()
-    texts.set(page.file, linkIncidents(render(page, linksOf(page))))
+  // The page to print needs each chapter a second time.
+  const texts = new Map<GuidePage, string>()
+  const textOf = (page: GuidePage) => {
+    if (!texts.has(page)) texts.set(page, linkIncidents(render(page, linksOf(page))))
+    return texts.get(page)!
   }
   const terms = termsOf(pages.find(({ file }) => file === 'glossary.html')?.markdown ?? '')
   return {
-    listed: withNeighbours(guides, texts),
-    ofBook: bookPages(book, texts, guides.exits, terms),
+    listed: withNeighbours(guides, textOf),
+    ofBook: bookPages(book, textOf, guides.exits, terms),
   }
 }
 
 /** The documents and the labs' pages. The last step of a core is followed by its ending, which leads to the next lab. */
 function withNeighbours(
   { pages, book, labs, chapters }: Guides,
-  texts: ReadonlyMap<string, string>,
-): RenderedGuides['listed'] {
+  textOf: (page: GuidePage) => string,
+): GuidePages['listed'] {
   const catalog = labs.map(({ lab }) => lab)
   const tour = pages.flatMap((page) => {
     const ended = labs.find(({ lab }) => page.file === `lab-${lab.core.steps.at(-1)}.html`)
@@ -67,16 +67,15 @@ function withNeighbours(
     if ('html' in page) return page
     const lab = catalog.find((each) => isOfLab(page, each))
     const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
-    const text = texts.get(page.file)!
-    const article = lab ? withLabParts(text, page.file, { lab, labs: catalog, chapters }) : text
+    const article = () => (lab ? withLabParts(textOf(page), page.file, { lab, labs: catalog, chapters }) : textOf(page))
     // The contents list the labs by number, but a builder takes them in the suggested order.
     const nextLab = page.id?.endsWith('-questions') ? book.routes.forBuilders.get(page.id) : undefined
     const way = nextLab ? [...tour.slice(0, at + 1), { file: labPage(nextLab.id), title: nextLab.title }] : tour
-    const html = `<article>\n${article}</article>\n${linksOnward(page, way, book.routes)}`
+    const html = () => `<article>\n${article()}</article>\n${linksOnward(page, way, book.routes)}`
     if (!lab || !step) return { ...page, html }
     return {
       ...page,
-      html: stepScreen(catalog, lab, step, html),
+      html: () => stepScreen(catalog, lab, step, html()),
       isScreen: true,
       progress: stepProgress(lab, step),
       group: isInCore(lab, step) ? 'Core' : 'Optional steps',
@@ -86,11 +85,11 @@ function withNeighbours(
 
 /** A name in a guide opens the editor. In the book, a name that a learner would write leads to our solution. */
 function createCodeLinks({ root, labs, sources }: Guides): (page: GuidePage) => CodeLinks | undefined {
-  const finders = new Map(labs.map((data) => [data, createLinkFinder(sources, data)]))
+  const finders = new Map(labs.map((data) => [data, lazy(() => createLinkFinder(sources(), data.content()))]))
   return ({ file, source }) => {
     const data = labs.find(({ lab }) => isOfLab({ source }, lab))
     if (!data) return undefined
-    const { lab, stubs, hasSolutions } = data
+    const { lab, stubs, hasSolutions } = data.content()
     const step = lab.steps.find(({ id }) => file.endsWith(`-${id}.html`))
     const editorPage = `lab-${step?.id ?? lab.core.steps[0]}.html`
     const addressOf = (place: SourcePlace): string | undefined => {
@@ -99,6 +98,6 @@ function createCodeLinks({ root, labs, sources }: Guides): (page: GuidePage) => 
       // A reader who taps a word does not expect an editor, but one who taps the name of a file does.
       return place.at === undefined ? editorPage + sourceAddress(place) : undefined
     }
-    return { find: (names) => finders.get(data)!(names, step?.id), addressOf }
+    return { find: (names) => finders.get(data)!()(names, step?.id), addressOf }
   }
 }

@@ -7,6 +7,7 @@ import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { screenMarkup } from '../cluster/screen-markup.ts'
+import { lazy } from '../course-data/recipes.ts'
 
 export interface IncidentCode {
   /** By paths such as `03-scheduler/cache.ts`. */
@@ -21,7 +22,7 @@ export interface IncidentPage {
   readonly chapter: string
   /** The incident's id. The table of contents marks it when it is solved. */
   readonly incident: string
-  readonly html: string
+  readonly html: () => string
   readonly isScreen: boolean
 }
 
@@ -30,20 +31,20 @@ export const INCIDENT_MODULES = ['extras/site/incidents/scenario.ts', 'extras/in
 const MANIFEST_PANE = '<section id="manifest-pane" class="pane" aria-label="Manifest" style="--share:35"></section>'
 
 export function incidentPages(root: string): IncidentPage[] {
-  const version = kitVersion(root)
+  const version = lazy(() => kitVersion(root))
   return INCIDENTS.map((incident, at) => {
     const title = `${at + 1}. ${incident.title}`
     const isScreen = !needsCode(incident) || hasBugs(root)
-    const html = isScreen
-      ? screenOf(incident, at + 1, nextOf(at, root), version)
-      : `<article><h1>${escapeHtml(title)}</h1><p>${WHY_NO_CODE}</p></article>`
+    const html = () =>
+      isScreen
+        ? screenOf(incident, at + 1, nextOf(at, root), version())
+        : `<article><h1>${escapeHtml(title)}</h1><p>${WHY_NO_CODE}</p></article>`
     return { file: `incident-${at + 1}.html`, title, chapter: 'Incidents', incident: incident.id, html, isScreen }
   })
 }
 
-/** Undefined in an edition. */
-export function incidentCode(root: string): IncidentCode | undefined {
-  if (!hasBugs(root)) return undefined
+/** An edition has no such code: see `hasBugs`. */
+export function incidentCode(root: string): IncidentCode {
   const paths = Object.values(CODE_FOLDERS).flatMap((folder) => listCode(root, folder))
   const mutants = INCIDENTS.filter(needsCode).flatMap((incident) =>
     incident.causes.map((cause) => scenarioOf(incident, seedFor(incident, cause)).scenario.mutant!),

@@ -1,30 +1,32 @@
 /** The scripts that a puzzle loads at its first click: the editor, the Worker's program, and the step's demo. */
 import { bundlePage } from '#loading/bundle-page.ts'
 import { createCollector, packChunk } from '#pages/linker/collect-modules.ts'
+import { lazy, type Recipe, type Recipes } from '../course-data/recipes.ts'
 import { pageCode } from '../workers/page-code.ts'
 import { type PuzzleSource, puzzleModules } from './read-puzzles.ts'
 import type { Trail } from './trail.ts'
 
 const PROGRAM = ['extras/site/puzzle/run-puzzle.ts', 'kit/pages/linker/node/globals.ts']
 
-export async function puzzleScripts(root: string, sources: readonly PuzzleSource[]): Promise<Map<string, string>> {
+export function puzzleScripts(root: string, sources: readonly PuzzleSource[]): Recipes {
   if (sources.length === 0) return new Map()
   const collector = createCollector(root)
-  const files = new Map([
-    ['puzzle.js', await pageCode('puzzle/page/main.ts', { PUZZLES: sources.map(({ puzzle }) => puzzle) })],
-    ['run-puzzle.js', packChunk('run-puzzle', await collector.modulesOf(PROGRAM))],
+  const scripts = new Map<string, Recipe>([
+    ['puzzle.js', () => pageCode('puzzle/page/main.ts', { PUZZLES: sources.map(({ puzzle }) => puzzle) })],
+    ['run-puzzle.js', async () => packChunk('run-puzzle', await collector.modulesOf(PROGRAM))],
   ])
   for (const source of sources) {
     const name = `puzzle-${source.puzzle.step}`
-    files.set(`${name}.js`, packChunk(name, await puzzleModules(source, collector)))
+    scripts.set(`${name}.js`, async () => packChunk(name, await puzzleModules(source, collector)))
   }
-  return files
+  return scripts
 }
 
 /** A puzzle with switches has a single script, which includes its recorded runs. */
-export function switchPuzzleScripts(trail: Trail): [name: string, text: string][] {
-  const code = bundlePage(new URL('./page/switch-puzzle.ts', import.meta.url))
-  return trail.flatMap(({ id, task }) =>
-    'recording' in task ? [[`puzzle-${id}.js`, `const PUZZLE = ${JSON.stringify(task)};\n${code}`]] : [],
+export function switchPuzzleScripts(trail: Trail): Recipes {
+  const code = lazy(() => bundlePage(new URL('./page/switch-puzzle.ts', import.meta.url)))
+  const puzzles = trail.filter(({ task }) => 'recording' in task)
+  return new Map(
+    puzzles.map(({ id, task }) => [`puzzle-${id}.js`, () => `const PUZZLE = ${JSON.stringify(task)};\n${code()}`]),
   )
 }

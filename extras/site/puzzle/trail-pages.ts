@@ -3,7 +3,7 @@
 import { escapeHtml } from '#pages/escape-html.ts'
 import { readingPage } from '#pages/guides/book.ts'
 import type { Section } from '#pages/search/sections.ts'
-import type { FramedPage, ListedPage } from '../frame/page-frame.ts'
+import type { ListedPage, PlannedPage } from '../frame/page-frame.ts'
 import { puzzleMarkup } from './puzzle-markup.ts'
 import { LIST_PAGE, puzzlePage, TIME_OF_LEVEL, type Trail, type TrailStop } from './trail.ts'
 
@@ -13,10 +13,10 @@ const INTRODUCTION =
 /** Whoever searches for "puzzle" wants the list, and not the manual. */
 const WEIGHT_OF_LIST = 3
 
-export function trailPages(trail: Trail): (FramedPage & ListedPage)[] {
+export function trailPages(trail: Trail): (PlannedPage & ListedPage)[] {
   if (trail.length === 0) return []
-  const screens = trail.map((stop) => ({ file: puzzlePage(stop), title: stop.title, html: screen(trail, stop) }))
-  const pages = [{ file: LIST_PAGE, title: 'All puzzles', html: list(trail) }, ...screens]
+  const screens = trail.map((stop) => ({ file: puzzlePage(stop), title: stop.title, html: () => screen(trail, stop) }))
+  const pages = [{ file: LIST_PAGE, title: 'All puzzles', html: () => list(trail) }, ...screens]
   return pages.map((page) => ({ ...page, chapter: 'Puzzles', isWide: true }))
 }
 

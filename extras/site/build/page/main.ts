@@ -17,7 +17,6 @@ import { onStorageChange } from '../../saved-work/page/storage.ts'
 import { markFound } from '../../search/page/mark-found.ts'
 import { offerSearch } from '../../search/page/search-field.ts'
 import { noteMissingSwitches } from '../../switches/page/missing-script.ts'
-import { offerOfflineCopy } from './offline.ts'
 import { markProgress } from './progress.ts'
 
 const root = document.documentElement
@@ -50,8 +49,6 @@ document.addEventListener('DOMContentLoaded', () => {
   if (document.querySelector('body:not(.screen) [data-commands]')) dockGuideTerminal()
   prepareGuide()
 })
-
-addEventListener('load', offerOfflineCopy)
 
 function prepareGuide(): void {
   const lab = /\/read-(\d)[^/]*$/.exec(location.pathname)?.[1]
