@@ -32,8 +32,13 @@ export interface TraceFailure {
 
 export type TraceEvent = { readonly atMs: number } & (
   | { readonly kind: 'start' | 'crash'; readonly member: MemberId }
-  /** The state of a member after it has changed. */
-  | { readonly kind: 'state'; readonly member: MemberId; readonly status: RaftStatus }
+  /** The state of a member after it has changed. `votedFor` is a new vote that no write or message will show. */
+  | {
+      readonly kind: 'state'
+      readonly member: MemberId
+      readonly status: RaftStatus
+      readonly votedFor?: MemberId | undefined
+    }
   /** A write to the member's disk: `entries` replace everything from `from` on; a snapshot replaces everything up to its index. */
   | {
       readonly kind: 'persist'

@@ -187,16 +187,28 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.cm-activeLine', 'export function mustWait')
   })
 
-  it('shows the recorded run of a test that fails', async () => {
+  it('shows the recorded run of a test that fails, twenty times in a row', async () => {
     await editor.writePart('becomeCandidate', 'throw new RangeError();')
     await editor.run()
     // A scenario is slow, so it waits for the quick tests unless it is asked for.
     await page.click('.test-list li:last-child .skipped')
     await page.click('#run-alone')
     await editor.waitForText('.verdict', 'One test ran alone: failed.')
-    await page.click('#look-at-it')
-    const frame = await (await page.waitForSelector('dialog iframe'))!.contentFrame()
-    await frame.waitForSelector('svg .lane')
+    const lookAtIt = async () => {
+      await page.click('#look-at-it')
+      const opened = await (await page.waitForSelector('dialog iframe'))!.contentFrame()
+      await opened.waitForSelector('svg .lane')
+      return opened
+    }
+    // The frame's script may run before or after the frame has a width.
+    for (let time = 1; time < 20; time++) {
+      await lookAtIt()
+      await page.click('dialog.trace > button')
+      await page.waitForSelector('dialog', { hidden: true })
+    }
+    await page.evaluate("document.documentElement.style.colorScheme = 'dark'")
+    const frame = await lookAtIt()
+    expect(await frame.evaluate('getComputedStyle(document.documentElement).colorScheme')).toBe('dark')
     const event = () => frame.$eval('#when', (when) => when.textContent)
     const atFailure = await event()
     await frame.locator('#back').click()

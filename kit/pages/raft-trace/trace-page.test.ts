@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { RaftStatus } from '#etcd/given/raft/messages.ts'
+import type { Message, RaftStatus } from '#etcd/given/raft/messages.ts'
 import { clusterAt } from '#simulators/raft/cluster-at.ts'
 import { messagesOf, sentenceOf } from '#simulators/raft/sentences.ts'
-import type { RaftTrace } from '#simulators/raft-trace.ts'
+import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { openBrowser } from '#testing/open-browser.ts'
 import { describeWith } from '#testing/tools.ts'
 import { storyOf } from './page/story.ts'
@@ -96,6 +96,7 @@ describe('a recorded run', () => {
     const disks = events.map((_, place) => clusterAt({ ...trace, events }, place)[0]!.disk)
     expect(disks.map(({ entries }) => entries.map(({ data }) => data).join(' '))).toEqual(['p q r', 'p q s t', 's t'])
     expect(disks[2]!.snapshot).toEqual(snapshot)
+    expect(clusterAt({ ...trace, events }, 2)[0]!.appliedIndex).toBe(2)
   })
 
   it('knows how long each role, message and partition lasted', () => {
@@ -112,6 +113,20 @@ describe('a recorded run', () => {
       ['c', 103, true],
     ])
     expect(partitions).toEqual([{ groups: [['a', 'b'], ['c']], fromMs: 5, toMs: 150 }])
+  })
+
+  it('hides an answer only if it tells the leader nothing new, changes nothing, and does not cause the failure', () => {
+    const answer = (id: number, matchIndex: number): TraceEvent[] => {
+      const message = { type: 'AppendResponse', from: 'b', to: 'a', term: 1, accepted: true, matchIndex } as Message
+      return [
+        { atMs: id, kind: 'send', id, message },
+        { atMs: id, kind: 'arrive', id },
+      ]
+    }
+    const commit: TraceEvent = { atMs: 4, kind: 'state', member: 'a', status: status('a', { commitIndex: 3 }) }
+    const events = [answer(1, 2), answer(2, 2), answer(3, 3), answer(4, 3), commit, answer(5, 3), answer(6, 3)].flat()
+    const failure = { ...trace.failure!, event: events.length - 1 }
+    expect([...timelineOf({ ...trace, events, failure }).heartbeats]).toEqual([2, 5])
   })
 
   it('describes each event in a sentence', () => {

@@ -9,6 +9,8 @@ export interface MemberView {
   isUp: boolean
   /** Its last known state; undefined before its first start. */
   status: RaftStatus | undefined
+  /** Its latest vote that the trace shows. The vote may not be on its disk. */
+  vote: { readonly term: number; readonly votedFor: MemberId } | undefined
   disk: DiskView
   appliedIndex: number
 }
@@ -25,7 +27,8 @@ export interface DiskView {
 export function clusterAt({ members, events }: RaftTrace, place: number): MemberView[] {
   const views = new Map(members.map((id) => [id, unstarted(id)]))
   for (const event of events.slice(0, place + 1)) {
-    const view = 'member' in event ? views.get(event.member) : undefined
+    const member = event.kind === 'send' ? event.message.from : 'member' in event && event.member
+    const view = member && views.get(member)
     if (view) follow(view, event)
   }
   return [...views.values()]
@@ -33,7 +36,7 @@ export function clusterAt({ members, events }: RaftTrace, place: number): Member
 
 function unstarted(id: MemberId): MemberView {
   const disk = { term: 0, votedFor: null, snapshot: undefined, entries: [] }
-  return { id, isUp: false, status: undefined, disk, appliedIndex: 0 }
+  return { id, isUp: false, status: undefined, vote: undefined, disk, appliedIndex: 0 }
 }
 
 function follow(view: MemberView, event: TraceEvent): void {
@@ -41,14 +44,31 @@ function follow(view: MemberView, event: TraceEvent): void {
   if (event.kind === 'crash') {
     view.isUp = false
     view.status = undefined
+    view.vote = undefined
+    noteVote(view, view.disk.term, view.disk.votedFor)
     view.appliedIndex = view.disk.snapshot?.index ?? 0
   }
   if (event.kind === 'state') {
     view.isUp = true
     view.status = event.status
+    const { role, term } = event.status
+    if (role === 'candidate' && view.vote?.term !== term) noteVote(view, term, view.id)
+    noteVote(view, term, event.votedFor)
   }
+  if (event.kind === 'send' && event.message.type === 'VoteResponse' && event.message.granted)
+    noteVote(view, event.message.term, event.message.to)
   if (event.kind === 'apply') view.appliedIndex = event.entry.index
-  if (event.kind === 'persist') view.disk = written(view.disk, event)
+  if (event.kind === 'persist') {
+    view.disk = written(view.disk, event)
+    noteVote(view, event.term, event.votedFor)
+    // A member either takes a snapshot of all that it has applied, or installs its leader's.
+    if (event.snapshot) view.appliedIndex = event.snapshot.index
+  }
+}
+
+/** With a slow disk, a write or a message may show a vote after the member has voted in a later term. */
+function noteVote(view: MemberView, term: number, votedFor: MemberId | null | undefined): void {
+  if (votedFor && term >= (view.vote?.term ?? 0)) view.vote = { term, votedFor }
 }
 
 function written(disk: DiskView, event: Extract<TraceEvent, { kind: 'persist' }>): DiskView {

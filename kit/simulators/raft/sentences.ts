@@ -113,9 +113,3 @@ export function describe(message: Message): string {
       return `${message.type} ${inTerm}`
   }
 }
-
-/** True for AppendRequests without entries, and for responses that accept. */
-export function isHeartbeat(message: Message): boolean {
-  if (message.type === 'AppendRequest') return message.entries.length === 0
-  return message.type === 'AppendResponse' && message.accepted
-}

@@ -1,5 +1,6 @@
 /** Tells what led to a failure: the last inputs, each with what the member did, and the faults between them. */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
+import type { Call } from '#etcd/given/whole-raft/recorded-raft.ts'
 import { clusterAt } from '../raft/cluster-at.ts'
 import { sentenceOf } from '../raft/sentences.ts'
 import type { RaftTrace, TraceEvent } from '../raft-trace.ts'
@@ -63,9 +64,17 @@ export function withBreakingTurn(trace: RaftTrace, turn: SeenTurn): RaftTrace {
   const known = statusAtEnd(trace, member)
   const what = [describeInput(turn), ...describeAnswer(turn)].join(' → ')
   const events: TraceEvent[] = [...trace.events]
-  if (known && output) events.push({ kind: 'state', atMs, member, status: { ...known, ...output.status } })
+  if (known && output) {
+    const votedFor = output.calls.flatMap(votesIn).at(-1)
+    events.push({ kind: 'state', atMs, member, status: { ...known, ...output.status }, votedFor })
+  }
   events.push({ kind: 'ask', atMs, member, what })
   return { ...trace, events, failure: trace.failure && { ...trace.failure, event: events.length - 1 } }
+}
+
+function votesIn(call: Call): MemberId[] {
+  if (call.kind === 'saveTerm') return call.votedFor ? [call.votedFor] : []
+  return call.kind === 'send' && call.message.type === 'VoteResponse' && call.message.granted ? [call.message.to] : []
 }
 
 function statusAtEnd(trace: RaftTrace, member: MemberId) {

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import type { Message } from '#etcd/given/whole-raft/messages.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { withUnhandledRejections } from '#simulation/unhandled-rejections.ts'
+import { clusterAt } from '../raft/cluster-at.ts'
 import { loadWholeRaft } from './load-raft.ts'
 import { explainFailedPromise, playWholeRaft } from './play.ts'
 import { wholeRaftScenarios } from './scenarios.ts'
@@ -67,6 +68,22 @@ it('ends the report and the trace with the input that broke the rule, and with w
     { kind: 'state', member: id, status: { role: 'candidate', term: 1 } },
     { kind: 'ask', member: id, what: expect.stringContaining('gets a tick → saveTerm(1, null)') },
   ])
+})
+
+/** The first failure in the order of the step's tests, and the members at its event. */
+async function firstFailureWith(find: string, replace: string) {
+  const start = await ourRaftWith(find, replace)
+  const runs = wholeRaftScenarios.values().map((each) => playWholeRaft(each, 1, start).trace)
+  const trace = runs.find(({ failure }) => failure)!
+  return { message: trace.failure!.message, members: clusterAt(trace, trace.failure!.event) }
+}
+
+it('has a trace with the votes that its failure names, although the first stage saves none', async () => {
+  const { message, members } = await firstFailureWith('const isFree = ', 'const isFree = true || ')
+  const [, voter, term, votedFor] = /(\w) has voted for \w in term (\d+), and now votes for (\w)/.exec(message)!
+  const voteOf = (member?: string) => members.find(({ id }) => id === member)?.vote
+  expect(voteOf(voter)).toEqual({ term: Number(term), votedFor })
+  expect(voteOf(votedFor)).toEqual({ term: Number(term), votedFor })
 })
 
 it('shows what a member was started with if `createRaft` throws at the first start', async () => {

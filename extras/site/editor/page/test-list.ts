@@ -143,7 +143,9 @@ async function placeOf({ file, names }: JudgedTest): Promise<SourcePlace> {
 /** The page of a recorded run. It may run its own code, and reach nothing of this page. */
 function showTrace(page: string): void {
   const title = 'What happened, event by event'
-  const frame = html('iframe', { srcdoc: page, sandbox: 'allow-scripts', title }) as HTMLIFrameElement
+  // The frame cannot read which colours the reader has chosen.
+  const colours = `<style>:root { color-scheme: ${getComputedStyle(document.documentElement).colorScheme} }</style>`
+  const frame = html('iframe', { srcdoc: page + colours, sandbox: 'allow-scripts', title }) as HTMLIFrameElement
   const close = button('Close', () => dialog.close())
   const dialog = html('dialog', { class: 'trace', 'aria-label': title }, close, frame) as HTMLDialogElement
   const closeOnRequest = ({ source, data }: MessageEvent) => {

@@ -4,7 +4,7 @@
  * Only the visible time span is drawn, so long runs are as fast as short ones.
  */
 import type { MemberId, Message } from '#etcd/given/raft/messages.ts'
-import { describe, isHeartbeat } from '#simulators/raft/sentences.ts'
+import { describe } from '#simulators/raft/sentences.ts'
 import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { svg } from '../../elements.ts'
 import type { RoleSpan, SentMessage, Timeline } from './timeline.ts'
@@ -50,7 +50,7 @@ export function drawDiagram(
     ...trace.members.map(lane),
     ...timeline.roleSpans.filter(({ fromMs, toMs }) => isInView(fromMs, toMs)).map(roleSpan),
     ...timeline.sentMessages
-      .filter(({ message }) => view.showsHeartbeats || !isHeartbeat(message))
+      .filter(({ id }) => view.showsHeartbeats || !timeline.heartbeats.has(id))
       .filter(({ sentMs, endMs }) => isInView(sentMs, endMs ?? sentMs))
       .map(arrow),
     ...marks(),
@@ -119,12 +119,12 @@ export function drawDiagram(
     )
   }
 
-  function arrow({ message, sentMs, sent, endMs, lost }: SentMessage): SVGElement {
+  function arrow({ id, message, sentMs, sent, endMs, lost }: SentMessage): SVGElement {
     const from = { x: xOf(sentMs), y: yOf(message.from) }
     const isUnderWay = endMs === undefined
     const to = { x: xOf(endMs ?? timeline.endMs), y: yOf(message.to) }
     const end = lost || isUnderWay ? shortened(from, to) : to
-    const kind = `${message.type} ${colourOf(message)}${isHeartbeat(message) ? ' heartbeat' : ''}${lost ? ' lost' : ''}`
+    const kind = `${message.type} ${colourOf(message)}${timeline.heartbeats.has(id) ? ' heartbeat' : ''}${lost ? ' lost' : ''}`
     const chosen = sent === view.selected ? ' selected' : ''
     const line = { x1: from.x, y1: from.y, x2: end.x, y2: end.y }
     return svg(

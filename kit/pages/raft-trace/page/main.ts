@@ -6,7 +6,7 @@
  */
 
 import { clusterAt } from '#simulators/raft/cluster-at.ts'
-import { isHeartbeat, messagesOf, sentenceOf } from '#simulators/raft/sentences.ts'
+import { messagesOf, sentenceOf } from '#simulators/raft/sentences.ts'
 import type { RaftTrace, TraceEvent } from '#simulators/raft-trace.ts'
 import { html } from '../../elements.ts'
 import { drawDiagram, spanOf, type View } from './diagram.ts'
@@ -151,9 +151,7 @@ function step(by: 1 | -1): void {
 }
 
 function isHidden(event: TraceEvent): boolean {
-  if (view.showsHeartbeats || !('id' in event)) return false
-  const message = messages.get(event.id)
-  return message !== undefined && isHeartbeat(message)
+  return !view.showsHeartbeats && 'id' in event && timeline.heartbeats.has(event.id)
 }
 
 for (const place of [surface, byId('story')]) {
@@ -195,5 +193,7 @@ byId('whole').addEventListener('click', () => {
 })
 window.addEventListener('hashchange', () => select(firstChoice()))
 window.addEventListener('resize', followSize)
+// A frame may get its first width without a `resize` event.
+new ResizeObserver(followSize).observe(document.querySelector('nav')!)
 
 followSize()

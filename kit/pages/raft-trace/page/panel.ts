@@ -28,10 +28,11 @@ function heading(member: MemberView): HTMLElement {
   return html('h2', {}, member.id, html('span', { class: 'role' }, roleOf(member)))
 }
 
-function facts({ status, disk, appliedIndex }: MemberView): HTMLElement {
+function facts({ status, vote, disk, appliedIndex }: MemberView): HTMLElement {
+  const term = status?.term ?? disk.term
   const rows: [string, string][] = [
-    ['term', String(status?.term ?? disk.term)],
-    ['vote', disk.votedFor === null ? 'none' : `${disk.votedFor} in ${disk.term}`],
+    ['term', String(term)],
+    ['vote', vote?.term === term ? vote.votedFor : 'none'],
     ['leader', status?.leader ?? 'none'],
     ['commit', String(status?.commitIndex ?? 0)],
     ['applied', String(appliedIndex)],

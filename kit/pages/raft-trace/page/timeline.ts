@@ -1,6 +1,7 @@
 /** The time spans of a trace: roles of members, partitions, and messages from sender to receiver. */
 import type { MemberId, Message, Role } from '#etcd/given/raft/messages.ts'
 import type { RaftTrace } from '#simulators/raft-trace.ts'
+import { heartbeatsOf } from './heartbeats.ts'
 
 export interface RoleSpan {
   readonly member: MemberId
@@ -11,6 +12,7 @@ export interface RoleSpan {
 }
 
 export interface SentMessage {
+  readonly id: number
   readonly message: Message
   readonly sentMs: number
   /** The index of the event `send`. */
@@ -30,6 +32,8 @@ export interface Timeline {
   readonly endMs: number
   readonly roleSpans: readonly RoleSpan[]
   readonly sentMessages: readonly SentMessage[]
+  /** The ids of the messages that are hidden at first. */
+  readonly heartbeats: ReadonlySet<number>
   readonly partitions: readonly Partition[]
 }
 
@@ -39,6 +43,7 @@ export function timelineOf(trace: RaftTrace): Timeline {
     endMs,
     roleSpans: trace.members.flatMap((member) => roleSpansOf(trace, member, endMs)),
     sentMessages: sentMessagesOf(trace),
+    heartbeats: heartbeatsOf(trace),
     partitions: partitionsOf(trace, endMs),
   }
 }
@@ -70,7 +75,7 @@ function sentMessagesOf({ events }: RaftTrace): SentMessage[] {
     if (event.kind !== 'send') return []
     const { message, atMs: sentMs, id } = event
     const known = ends.get(id) ?? [{ atMs: undefined, lost: false }]
-    return known.map((end) => ({ message, sentMs, sent, endMs: end.atMs, lost: end.lost }))
+    return known.map((end) => ({ id, message, sentMs, sent, endMs: end.atMs, lost: end.lost }))
   })
 }
 
