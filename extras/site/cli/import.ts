@@ -15,7 +15,7 @@ import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { readExports } from '#course/migrate/homes.ts'
 import { findBeginning } from '#course/migrate/released-stubs.ts'
-import { keepNotes } from '#course/passes/note-file.ts'
+import { keepNotes, readNotes } from '#course/passes/note-file.ts'
 import { backupFolder, generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { fromEditable, toEditable } from '#kit/editable-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -29,7 +29,7 @@ import { type Texts, textsOfLab } from '../course-data/lab-data.ts'
 import { readChapterFiles } from '../lessons/chapter-files.ts'
 import { mergeWork } from '../saved-work/incoming-work.ts'
 import { run as migrate } from '../saved-work/migrate-work.ts'
-import { NOT_OURS, readFiles } from '../saved-work/read-files.ts'
+import { NOT_OURS, notedSteps, readFiles } from '../saved-work/read-files.ts'
 
 const MAX_LISTED_FILES = 10
 
@@ -42,12 +42,16 @@ export async function main(args: string[]): Promise<number> {
     toEditable(Buffer.from(bytes)),
   )
 
-  const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
+  const own = {
+    texts: ownTexts(Object.keys(texts)),
+    records: readRecords(root),
+    passedSteps: labNames(root).flatMap((lab) => readNotes(root, lab).map(({ step }) => step)),
+  }
   const { taken, refused, notes } = values.replace
     ? { taken: texts, refused: [], notes: [] }
     : await mergeWork(
         own,
-        { texts, records: record?.lessons },
+        { texts, records: record?.lessons, passedSteps: notedSteps(passes) },
         {
           stubs,
           beginnings: findBeginnings(texts, stubs),

@@ -8,5 +8,6 @@ export function readChapterFiles(root: string): ChapterFile[] {
     file: chapter.file,
     startFile: readCheckpoints(root, chapter)[0]!,
     lessonIds: chapter.lessons.map(({ id }) => id),
+    step: chapter.step,
   }))
 }

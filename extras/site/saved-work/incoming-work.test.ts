@@ -10,15 +10,16 @@ const part = (name: string, body = `throw new NotImplemented('3.1', '${name}')`)
 const pair = (one?: string, two?: string) => `${part('one', one)}\n${part('two', two)}`
 const around = {
   stubs: { [STEP_FILE]: pair(), [CHAPTER_FILE]: part('run') },
-  chapters: [{ file: CHAPTER_FILE, startFile: '// start\n', lessonIds: ['a-1', 'a-2'] }],
+  chapters: [{ file: CHAPTER_FILE, startFile: '// start\n', lessonIds: ['a-1', 'a-2'], step: '3.13' }],
   migrate,
 }
 
-/** The text that the file has afterwards. Each side is a text, and the lesson that is passed there. */
+/** The text that the file has afterwards. Each side is a text, and the lesson or step that is passed there. */
 async function merged(path: string, ...sides: (readonly [text: string, passed?: string])[]): Promise<string> {
   const [own, incoming] = sides.map(([text, id]) => ({
     texts: { [path]: text },
     records: id ? { [id]: lessonRecordOf({ passed: true }) } : undefined,
+    passedSteps: id === '3.13' ? [id] : [],
   }))
   const { taken, refused, notes } = await mergeWork(own!, incoming!, around)
   expect(notes).toHaveLength(taken[path] === incoming!.texts[path] ? 0 : 1)
@@ -48,4 +49,10 @@ it("takes a chapter's file unless it is the start file, or is not as far on", as
   expect(await merged(CHAPTER_FILE, ['// own', 'a-2'], ['// other', 'a-1'])).toBe('// own')
   expect(await merged(CHAPTER_FILE, ['// own', 'a-1'], ['// other', 'a-2'])).toBe('// other')
   expect(await merged(CHAPTER_FILE, ['// own', 'a-2'], ['// a single file'])).toBe('// a single file')
+})
+
+it("counts a chapter's step as its last lesson", async () => {
+  expect(await merged(CHAPTER_FILE, ['// own', '3.13'], ['// other', 'a-1'])).toBe('// own')
+  expect(await merged(CHAPTER_FILE, ['// own', '3.13'], ['// other', 'a-2'])).toBe('// other')
+  expect(await merged(CHAPTER_FILE, ['// own', 'a-1'], ['// other', '3.13'])).toBe('// other')
 })

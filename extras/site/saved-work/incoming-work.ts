@@ -2,8 +2,9 @@
  * Decides what becomes of the files of a download when they meet the learner's own, in a page or in a folder.
  *
  * The incoming file wins, unless that would throw the learner back: a stub never replaces work, neither as a whole file
- * nor as a single function, and a chapter's file does not replace one that has passed more lessons. Files from an
- * older version are first migrated into today's stubs, as `npm run update` would migrate them.
+ * nor as a single function, and a chapter's file does not replace one that has passed more lessons, or the
+ * chapter's step. Files from an older version are first migrated into today's stubs, as `npm run update` would migrate
+ * them.
  */
 
 import type { LessonRecords } from '#lessons/engine/record.ts'
@@ -16,6 +17,8 @@ export interface Work {
   readonly texts: Texts
   /** Undefined for single files, which come without a record. */
   readonly records: LessonRecords | undefined
+  /** The ids of the steps that have passed, perhaps with earlier texts. */
+  readonly passedSteps: readonly string[]
 }
 
 /** What is known about the file of a chapter. */
@@ -23,6 +26,8 @@ export interface ChapterFile {
   readonly file: string
   readonly startFile: string
   readonly lessonIds: readonly string[]
+  /** The step that tests the finished file. To pass it is as good as to pass all lessons. */
+  readonly step: string
 }
 
 export interface Surroundings {
@@ -107,7 +112,8 @@ function whyOwnStays(mine: string, text: string, stub?: string, chapter?: Chapte
 
 function whyOwnIsFurther(own: Work, incoming: Work, chapter: ChapterFile | undefined): string | undefined {
   if (!chapter || !incoming.records) return undefined
-  const furthest = ({ records }: Work) => chapter.lessonIds.findLastIndex((id) => records?.[id]?.passed)
+  const furthest = ({ records, passedSteps }: Work) =>
+    chapter.lessonIds.findLastIndex((id) => records?.[id]?.passed || passedSteps.includes(chapter.step))
   return furthest(own) > furthest(incoming) ? 'it is further on in its chapter' : undefined
 }
 

@@ -90,6 +90,11 @@ export async function readFiles(
   return { texts, record, passes, browserWork, skipped }
 }
 
+/** The ids of the steps that the opened files have a pass note about. */
+export function notedSteps(passes: OpenedFiles['passes']): string[] {
+  return [...passes.values()].flat().map(({ step }) => step)
+}
+
 /** The place of a helper file or of pass notes, if the name leads into the `src` of a lab. */
 function pathOfAddedFile(name: string, known: readonly string[]): string | undefined {
   const parts = name.split('/')

@@ -6,10 +6,10 @@ import { loadJson } from '../../workers/page/start-worker.ts'
 import { describeBrowserWork } from '../browser-work.ts'
 import { type ChapterFile, mergeWork } from '../incoming-work.ts'
 import type { WorkToMigrate } from '../migrate-work.ts'
-import { readFiles } from '../read-files.ts'
+import { notedSteps, readFiles } from '../read-files.ts'
 import { importBrowserWork } from './browser-work.ts'
 import { importRecords, readName, readRecords, saveName } from './saved-lessons.ts'
-import { importNotes } from './saved-passes.ts'
+import { importNotes, passedSteps } from './saved-passes.ts'
 import { revertResults, storedResults } from './saved-results.ts'
 import { markCopied, workTexts } from './saved-work.ts'
 import { prepareUndo } from './undo.ts'
@@ -33,8 +33,8 @@ export async function openFiles(
   const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
   const { texts, record, passes, browserWork, skipped } = await readFiles(chosen, known, preferred)
 
-  const own = { texts: workTexts(), records: readRecords() }
-  const incoming = { texts, records: record?.lessons }
+  const own = { texts: workTexts(), records: readRecords(), passedSteps: passedSteps() }
+  const incoming = { texts, records: record?.lessons, passedSteps: notedSteps(passes) }
   const exports = await loadJson<WorkToMigrate['exports']>('exports')
   const { taken, refused, notes } = await mergeWork(own, incoming, {
     stubs,

@@ -2,7 +2,7 @@
 import { makeNote, type NotedStep } from '#course/passes/make-note.ts'
 import { isCurrent, isSameNote, type PassNote, parseNotes, printNotes } from '#course/passes/pass-note.ts'
 import { type Texts, textsOfLab } from '../../course-data/lab-data.ts'
-import { saveStepStatus, stepStatus } from './saved-results.ts'
+import { allStepStatuses, saveStepStatus, stepStatus } from './saved-results.ts'
 import { workTexts } from './saved-work.ts'
 import { keysWith, read, write } from './storage.ts'
 
@@ -24,6 +24,12 @@ export function noteResult(
   const others = readNotes(lab.name).filter((each) => !isSameNote(each, note))
   if (status === 'passed') writeNotes(lab.name, [...others, note])
   if (status === 'wrong') writeNotes(lab.name, others)
+}
+
+/** The ids of the steps that have passed. A step keeps its note while later edits fail, unlike its status. */
+export function passedSteps(): string[] {
+  const noted = keysWith(NOTES).flatMap((key) => readNotes(key.slice(NOTES.length)).map(({ step }) => step))
+  return [...noted, ...Object.keys(allStepStatuses()).filter((step) => stepStatus(step) === 'passed')]
 }
 
 /** Whether the step has passed with these texts. */
