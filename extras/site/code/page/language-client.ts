@@ -4,8 +4,10 @@
 import type { Lab, Step } from '#course/catalog.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
 import { COMPILER } from '../../workers/compiler-chunk.ts'
-import { loadText, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
+import { loadChunk, loadText, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'
+
+const PROGRAM_CHUNKS = [COMPILER, 'language-service']
 
 /** Resolves with undefined if there is no answer. */
 export type AskTypes = <Method extends LanguageRequest['method']>(
@@ -25,13 +27,14 @@ export function createLanguageClient(
 
   async function start(): Promise<RunningProgram<void> | undefined> {
     showStatus('Loading types …')
+    const names = ['package-types', 'kit-sources', `lab-${data.lab.number}-sources`]
+    if (step.whole) names.push('cluster-sources')
     try {
-      const names = ['package-types', 'kit-sources', `lab-${data.lab.number}-sources`]
-      if (step.whole) names.push('cluster-sources')
+      await download(names)
       const roots = [...data.importable, ...(step.whole ? data.importableInWhole : [])]
       const input: LanguageInput = { chunks: await Promise.all(names.map(loadText)), roots }
       const program = startProgram<void, never>({
-        chunks: [COMPILER, 'language-service'],
+        chunks: PROGRAM_CHUNKS,
         moved: {},
         program: 'extras/site/code/language-service.ts',
         input,
@@ -42,6 +45,17 @@ export function createLanguageClient(
     } catch {
       showStatus('Types could not be loaded')
       return undefined
+    }
+  }
+
+  /** If it fails, the next question starts again, because the network may be back by then. */
+  async function download(sources: readonly string[]): Promise<void> {
+    try {
+      await Promise.all(sources.map(loadChunk))
+      await Promise.all(PROGRAM_CHUNKS.map(loadChunk))
+    } catch (error) {
+      started = undefined
+      throw error
     }
   }
 

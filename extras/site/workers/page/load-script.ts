@@ -14,6 +14,7 @@ export function loadScript(name: string): Promise<void> {
     script.onload = () => resolve()
     script.onerror = () => {
       loading.delete(name)
+      script.remove()
       const advice = location.protocol === 'file:' ? 'Is the folder complete?' : 'Check your connection, and try again.'
       reject(new Error(`${name}.js could not be loaded. ${advice}`))
     }

@@ -48,7 +48,9 @@ export function createWorker(): IdleWorker {
   const questions = new Map<number, { resolve: (answer: never) => void; reject: (error: Error) => void }>()
   let asked = 0
   let onSign: (sign: never) => void
+  let fail: (error: Error) => void
   const result = new Promise<unknown>((resolve, reject) => {
+    fail = reject
     // A Worker that may not start at all has no message.
     worker.onerror = ({ message }) => reject(new Error(!message || /EvalError/.test(message) ? FORBIDDEN : message))
     worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
@@ -66,13 +68,15 @@ export function createWorker(): IdleWorker {
 
   const sentChunks = new Set<string>()
   let sent: Promise<unknown> = Promise.resolve()
-  const send = (message: ProgramToLoad | WorkerRequest) => {
-    const texts = Promise.all(message.chunks.filter((name) => !sentChunks.has(name)).map(loadText))
-    for (const name of message.chunks) sentChunks.add(name)
-    sent = Promise.all([texts, sent]).then(
-      ([chunks]) => worker.postMessage({ ...message, chunks }),
-      (error) => worker.onerror?.(new ErrorEvent('error', { message: String(error) })),
-    )
+  /** Rejects if a script cannot be loaded. The Worker stays usable, and the next message asks for that script again. */
+  const send = (message: ProgramToLoad | WorkerRequest): Promise<void> => {
+    const sending = sent.then(async () => {
+      const chunks = await Promise.all(message.chunks.filter((name) => !sentChunks.has(name)).map(loadText))
+      for (const name of message.chunks) sentChunks.add(name)
+      worker.postMessage({ ...message, chunks })
+    })
+    sent = sending.catch(() => {})
+    return sending
   }
   const running: Omit<RunningProgram<unknown>, 'result'> = {
     ask: (request) =>
@@ -89,7 +93,7 @@ export function createWorker(): IdleWorker {
     load: send,
     start<Result, Sign>({ onSign: listener, ...request }: ProgramRequest<Sign>) {
       onSign = listener
-      send(request)
+      send(request).catch(fail)
       return { ...running, result: result as Promise<Result> }
     },
   }
