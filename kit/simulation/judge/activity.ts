@@ -28,6 +28,8 @@ const MAX_CALLS_AT_ONCE = 20_000
 export const NEVER_WAITS =
   `Your code has made ${MAX_CALLS_AT_ONCE} calls while no time has passed. Is there a loop that never waits? ` +
   'Time passes only while your code waits for an answer, an event, or a timer of the clock that it is handed.'
+/** Code that goes on for so many calls after that limit ignores the answers, as with a `sleep` without `await`. */
+const MAX_LATER_CALLS = 1_000
 const MANY_WRITES = 200
 /** The functions of all seams that change something in the world. */
 const WRITE = /\.(create|update|patch|delete|compareAndPut|propose|restore|\w+(Sandbox|Container))$/
@@ -80,7 +82,10 @@ export class Activity {
         if (++this.#callsAtOnce <= MAX_CALLS_AT_ONCE) return seam(...args)
         this.#observer.report(NEVER_WAITS, this.#observer.caller())
         // An error ends most loops. One that catches it has to wait for the answer to its next call.
-        if (this.#callsAtOnce % 2 === 1) throw new Error('The scene is over.')
+        // If it does not wait, each unanswered `pause` leaves a listener, and slows the loop down. The limit of loops,
+        // which counts rounds, would then need minutes to find it.
+        const ignoresAnswers = this.#callsAtOnce > MAX_CALLS_AT_ONCE + MAX_LATER_CALLS
+        if (ignoresAnswers || this.#callsAtOnce % 2 === 1) throw new Error('The scene is over.')
         return new Promise(() => {})
       }
     }

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { EndpointSlice, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { describeObjects } from './describe-moment.ts'
 import { FakeCluster } from './fake-cluster.ts'
 import { about, type Finding, inFull } from './finding.ts'
 import { Judge } from './judge.ts'
@@ -98,4 +99,14 @@ it('an object that the code has read with get counts as shown', async () => {
 
   world.change<Pod>(resources.pods, 'web', ({ status }) => Object.assign(status!, { phase: 'Running' }))
   expect(lineOf('web')).toMatch(/phase Running\. Your last get had phase Pending\.$/)
+})
+
+it('shows the pods of a node that the finding names before the objects that do not matter', () => {
+  const object = (kind: string, name: string, nodeName?: string) =>
+    ({ kind, metadata: { name, uid: name }, spec: { ...spec, nodeName } }) as never
+  const nodes = Array.from({ length: 9 }, (_, at) => object('Node', `node-${at}`))
+  const stored = [...nodes, object('Pod', 'b', 'node-1'), object('Pod', 'c', 'node-3'), object('Pod', 'd')]
+  const text = describeObjects(inFull('The pod d has no node, although it fits on node-3.'), stored, stored, [])
+  const names = [...text.matchAll(/^- the \w+ (\S+)/gm)].map(([, name]) => name)
+  expect(names.slice(0, 4)).toEqual(['node-3', 'd', 'c', 'node-0'])
 })

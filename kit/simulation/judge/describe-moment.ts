@@ -90,7 +90,7 @@ function shortJson(value: unknown): string {
 }
 
 /**
- * The objects that the finding names come first.
+ * The objects that the finding names come first. Then follow their pods, and what else they own.
  *
  * @param told what lists and watch events have shown
  * @param read what the answers to `get` have shown
@@ -107,13 +107,23 @@ export function describeObjects(
   const rankOf = ({ metadata: { uid, name } }: AnyObject) =>
     Number(finding.about?.id.startsWith(uid) ?? false) + Number(words.includes(name))
   const all = [...stored, ...told.filter((object) => !withUid(stored, object))]
-  const shown = all.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, SHOWN_OBJECTS)
+  const named = all.filter((object) => rankOf(object) > 0).sort((a, b) => rankOf(b) - rankOf(a))
+  const related = all.filter((object) => named.some((other) => belongsTo(object, other)))
+  const shown = [...new Set([...named, ...related, ...all])].slice(0, SHOWN_OBJECTS)
   const lines = shown.map((object) => {
     const title = `${titleOf(object)} (uid ${object.metadata.uid.slice(0, UID_LENGTH)})`
     return `${title}: ${compare(withUid(stored, object), withUid(told, object), withUid(read, object))}`
   })
   if (all.length > shown.length) lines.push(`and ${all.length - shown.length} more`)
   return ['The objects at that moment:', ...lines].join('\n- ')
+}
+
+/** Whether the other object is its node or its owner. */
+function belongsTo(object: AnyObject, { kind, metadata }: AnyObject): boolean {
+  if (kind === 'Node' && (object as Pod).spec?.nodeName === metadata.name) return true
+  const owners = object.metadata.ownerReferences
+  // The learner's code can write a field of any shape.
+  return Array.isArray(owners) && owners.some((owner) => owner?.uid === metadata.uid)
 }
 
 /** "node node-1, phase Pending. Your last list or event had node none." */

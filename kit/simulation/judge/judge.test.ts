@@ -95,6 +95,19 @@ it('ends a loop that never waits, also if it catches every error', async () => {
   expect(failure?.message).toContain('Is there a loop that never waits?')
 })
 
+it('refuses every call of a loop that does not wait for its answers, so that nothing piles up', async () => {
+  let unanswered = 0
+  function spin({ setTimer }: { setTimer(): Promise<void> | undefined }): void {
+    for (let round = 0; round < 25_000; round++) {
+      try {
+        if (setTimer()) unanswered++
+      } catch {}
+    }
+  }
+  await failureOf(async (judge) => judge.start(spin, { setTimer: () => undefined }))
+  expect(unanswered).toBe(500)
+})
+
 it('says so if the code has done nothing for a whole wait', async () => {
   const failure = await failureOf(async (judge) => {
     void judge.start(() => new Promise(() => {}))

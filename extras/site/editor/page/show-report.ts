@@ -47,13 +47,16 @@ export function figureElement(figure: Figure): HTMLElement {
   return element
 }
 
-/** A paragraph of several lines, such as a timeline, keeps its layout. */
 function paragraphs(text: string): HTMLElement[] {
-  return text
-    .split('\n\n')
-    .map((each) =>
-      each.includes('\n') ? printedLines(each.split('\n')) : html('p', {}, ...painted(each, withInlineCode)),
-    )
+  return text.split('\n\n').map(paragraph)
+}
+
+/** A paragraph of several lines, such as a timeline, keeps its layout. Only the items of a list are wrapped. */
+function paragraph(text: string): HTMLElement {
+  if (!text.includes('\n')) return html('p', {}, ...painted(text, withInlineCode))
+  const lines = text.split('\n')
+  if (!lines.slice(1).every((line) => line.startsWith('- '))) return printedLines(lines)
+  return html('pre', { class: 'items' }, ...lines.map((line) => html('span', {}, ...painted(`${line}\n`))))
 }
 
 /** Lines that are compared must not be broken: they scroll, so the keyboard must reach them. */
