@@ -98,6 +98,8 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
     }
     const exitCode = await shop.run(script, { write, signal: command.signal })
     reportFiles()
+    const notes = sharedFiles.notes()
+    if (notes) say({ output: notes, stream: 'stderr' })
     return { exitCode, manifest: shop.manifest, isApplied: isApplied(shop.cluster, shop.manifest) }
   }
 

@@ -83,6 +83,7 @@ export class Shop implements World {
     this.terminal = createTerminal({
       cluster,
       sleep: (ms) => this.wait(ms),
+      isInEditor: (path) => path === MANIFEST,
       commands: { [BEGIN]: (_args, io) => this.#begin(io) },
     })
   }

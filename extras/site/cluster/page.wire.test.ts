@@ -313,6 +313,12 @@ describeWith(['chromium'], 'a page', () => {
     await type('')
     await page.keyboard.press('ArrowUp')
     expect(await page.$eval('#terminal textarea', (input) => input.value)).toBe('kubectl edit service hello ')
+    await page.keyboard.press('ArrowDown')
+    await type('echo mine > hello.yaml\n')
+    await waitForText('#terminal', '"rm hello.yaml" brings the original back')
+    await type('rm hello.yaml\n')
+    await waitForText('#terminal', 'hello.yaml has its original text again')
+    expect(await page.evaluate('Object.keys(localStorage).join()')).not.toContain('hello.yaml')
     expect(site.problems).toEqual([])
   })
 

@@ -103,6 +103,7 @@ export async function serveCluster(
     terminal = createTerminal({
       cluster,
       files: { ...byFileName(manifests, cluster.isSmall), ...manifests, ...scenario.files },
+      isInEditor: (path) => filesOfEditor.has(path),
       commands: { history: (_words, io) => printHistory(history, io), ...scenario.commands?.(cluster) },
       ...(scenario.namespace && { namespace: scenario.namespace }),
       async sleep(ms) {
@@ -123,12 +124,12 @@ export async function serveCluster(
     void player.play()
   }
 
-  function runScript(script: string, savedFiles: SavedTexts | undefined): Promise<number> {
+  async function runScript(script: string, savedFiles: SavedTexts | undefined): Promise<number> {
     areFilesSaved = savedFiles !== undefined
     if (savedFiles) sharedFiles.take(savedFiles)
     const { moves } = player.session.cluster
     let reportedMoves = moves.length
-    return terminal.run(script, {
+    const exitCode = await terminal.run(script, {
       signal: command.signal,
       write(output, stream) {
         reportFiles()
@@ -137,6 +138,9 @@ export async function serveCluster(
         say({ output, stream })
       },
     })
+    const notes = savedFiles && sharedFiles.notes()
+    if (notes) say({ output: notes, stream: 'stderr' })
+    return exitCode
   }
 
   function goBack(toMs: number): Promise<void> {

@@ -29,4 +29,22 @@ it('leaves a file in the terminal that is too long for the page', () => {
   expect(shared.changes()).toEqual([['log']])
   shared.take({})
   expect(files.get('log')).toHaveLength(100_001)
+  expect(shared.notes()).toContain('log is too long to be saved')
+  expect(shared.notes()).toBe('')
+})
+
+it('says that a given file is overwritten, and does not save it once it has its given text again', () => {
+  const { files, shared } = share()
+  shared.take({ 'given.yaml': '' })
+  expect(shared.notes()).toContain('"rm given.yaml" brings the original back')
+  files.set('given.yaml', 'given')
+  expect(shared.changes()).toEqual([['given.yaml']])
+  expect(shared.notes()).toBe('')
+})
+
+it('brings a given file back if another tab has removed the saved one', () => {
+  const { files, shared } = share()
+  shared.take({ 'given.yaml': 'mine' })
+  shared.take({})
+  expect(files.get('given.yaml')).toBe('given')
 })

@@ -39,6 +39,11 @@ describe('the shell', () => {
     ["seq 9 | grep -A1 '2\\|7'", '2\n3\n--\n7\n8\n'],
     ['seq 9 | grep -vE "[1-4]|9" | tail -n +2 | head -2', '6\n7\n'],
     ['echo -n aä | base64 | base64 -d; cut -d: -f2 <<< a:b', 'aäb\n'],
+    ['echo a > gone; rm ./gone; rm -f gone; rm gone', 'rm: gone: No such file or directory\n[1]'],
+    [
+      'F=kit/examples/hello.yaml; echo > $F; rm $F; grep -c "kind: Service" $F; rm $F',
+      expect.stringMatching(/^\S+ has its original text again\.\n1\nrm: .* cannot be removed\.\n\[1\]$/),
+    ],
     ['timeout 1 sleep 5', '[124]'],
     ['echo a; while true; do echo b; done', expect.stringMatching(/^"while .*" needs a real shell.*\n\[2\]$/)],
     ['vim', expect.stringMatching(/^vim: command not found.*\n\[127\]$/)],

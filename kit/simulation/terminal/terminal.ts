@@ -10,6 +10,7 @@ import { NAMESPACE_VARIABLE } from './kubectl/kubectl.ts'
 import { NODE_PROGRAMS } from './node-programs.ts'
 import type { Io, Program } from './program.ts'
 import { programsWith } from './programs.ts'
+import { removeFiles } from './remove-files.ts'
 import { isManifest } from './shell/parse.ts'
 import { Shell } from './shell/shell.ts'
 
@@ -19,6 +20,8 @@ export interface TerminalOptions {
   readonly cluster: SimulatedCluster
   /** By path. The terminal changes a copy. */
   readonly files?: Readonly<Record<string, string>>
+  /** Whether an editor beside the terminal shows this file. `rm` refuses such a file. */
+  readonly isInEditor?: (path: string) => boolean
   /** In which kubectl begins. Default: "default". */
   readonly namespace?: string
   /** For `kubectl edit`. Resolves with the new text, or with undefined if the user cancels. */
@@ -57,14 +60,15 @@ const PASTED = 'pasted.yaml'
 const CONTROL_CHARACTERS = /(?![\n\t])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu
 
 export function createTerminal(options: TerminalOptions): Terminal {
-  const { cluster, edit, sleep = (ms) => cluster.run(ms) } = options
+  const { cluster, edit, isInEditor = () => false, sleep = (ms) => cluster.run(ms) } = options
   const files = new Map(Object.entries(options.files ?? {}))
   const variables = new Map<string, string>(options.namespace ? [[NAMESPACE_VARIABLE, options.namespace]] : [])
   const added = Object.entries(options.commands ?? {}).map(([name, command]): [string, Program] => [
     name,
     { usage: '', run: ({ words }, io) => command(words, io) },
   ])
-  const programs = programsWith([...(cluster.isSmall ? NODE_PROGRAMS : []), ...added])
+  const rm = removeFiles(new Map(files), isInEditor)
+  const programs = programsWith([...(cluster.isSmall ? NODE_PROGRAMS : []), ['rm', rm], ...added])
   const shell = new Shell(programs, LINE_PAUSE_MS)
   return {
     files,

@@ -73,7 +73,7 @@ function onFrame(frame: Frame): void {
   saver.saveSpeed(frame.speed)
 }
 
-/** Starts the full-size example with the solutions. Like every start, it keeps a changed cluster under "Earlier clusters". */
+/** Starts the full-size example with the solutions. Like every start, it keeps a changed cluster among the earlier ones. */
 function startFreshCluster(): void {
   size.value = 'full'
   start({})
@@ -103,7 +103,7 @@ function start(written: Texts, how?: Partial<SavedCluster>, whose = YOUR_CODE): 
   // The code of a link never runs without a click, so its cluster does not continue after a reload.
   const isOwn = whose === YOUR_CODE
   if (saver.begin({ ...how, hasOwnCode: isOwn && whoseCode.value === 'mine' }, isOwn))
-    screen.terminal.print('Your previous cluster is kept under "Earlier clusters".\n', 'note')
+    screen.terminal.print('Your previous cluster is kept under "Earlier clusters and files".\n', 'note')
   const hasRegistry = how?.moment ? how.moment.hasRegistry : true
   screen.start({ files, small, hasRegistry, moment: how?.moment, opening: how ? undefined : OPENINGS[size.value] })
 }

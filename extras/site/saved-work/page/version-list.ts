@@ -1,6 +1,7 @@
 /** The list of earlier versions that each page with work shows. A version can be read, restored or deleted. */
 import { button, html } from '#pages/elements.ts'
 import { describeWork, parseClusterWork } from '../cluster-work.ts'
+import { shownPath } from '../shown-path.ts'
 import { onStorageChange } from './storage.ts'
 import { allVersions, deleteVersion, isCluster, type Version } from './versions.ts'
 
@@ -53,7 +54,7 @@ function versionItem(version: Version, { restore, drawCode = drawText }: Version
 
 function titleOf({ path, replacedBy, replacedAt }: Version, changes: readonly string[] | undefined): string {
   const time = new Date(replacedAt).toLocaleString()
-  if (!changes) return `${path}, replaced by ${replacedBy}, ${time}`
+  if (!changes) return `${shownPath(path)}, replaced by ${replacedBy}, ${time}`
   return changes.length === 0 ? `An empty cluster, ${time}` : `The cluster after "${changes.at(-1)}", ${time}`
 }
 
