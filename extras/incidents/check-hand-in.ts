@@ -24,10 +24,8 @@ export async function run(handIn: HandIn, host: Pick<Host, 'define'>): Promise<C
   for (const [path, text] of Object.entries(code)) host.define(`solutions/${path}`, compileOwnCode(text, path))
   // Only now: the components must find these files.
   const { INCIDENTS } = await import('./list.ts')
-  const { judge, replay } = await import('./check.ts')
-  const { debriefText } = await import('./debrief.ts')
+  const { replay } = await import('./check.ts')
+  const { judgeWithDebrief } = await import('./debrief.ts')
   const replayed = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves, { rules })
-  // The check spoils the cluster.
-  const debrief = debriefText(replayed)
-  return { ...(await judge(replayed)), debrief }
+  return judgeWithDebrief(replayed)
 }

@@ -9,7 +9,7 @@ import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { app } from '#shop/app.ts'
 import { check, judge, replay } from './check.ts'
-import { debriefText } from './debrief.ts'
+import { debriefText, judgeWithDebrief } from './debrief.ts'
 import { type HandIn, parseHandIn } from './hand-in.ts'
 import type { Incident } from './incident.ts'
 import { INCIDENTS } from './list.ts'
@@ -58,6 +58,14 @@ describe('an attempt', () => {
     expect(await check(tiny, 5, moves)).toEqual({ solved: true, problems: [] })
     expect(run.cluster.journal.digest).toBe(digest)
     expect(debriefText(again)).toMatch(/begin to fail.*You change services\/web: spec.selector.app.*stop failing/s)
+  })
+
+  it('has a timeline that ends with the recovery, also if the check comes right after the repair', async () => {
+    const run = await start(tiny, 5)
+    await run.run('sleep 2; kubectl set selector service web app=web; sleep 1')
+    const { solved, debrief } = await judgeWithDebrief(run)
+    expect(solved).toBe(true)
+    expect(debrief).toMatch(/begin to fail.*The check finds that requests for orders succeed again\.\n```/s)
   })
 
   it('says what is still wrong', async () => {

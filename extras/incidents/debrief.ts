@@ -1,4 +1,6 @@
 /** The debrief: what a player reads after an incident, about its cause, its timeline and its repair. */
+import { listed } from '#kit/counted.ts'
+import { type IncidentVerdict, judge } from './check.ts'
 import type { Explanation } from './incident.ts'
 import type { Run } from './start.ts'
 import type { Moment } from './timeline.ts'
@@ -15,10 +17,23 @@ export function debriefOf({ scenario, timeline }: Run): Debrief {
   return { ...scenario.debrief, timeline: timeline.moments, repair }
 }
 
+/**
+ * Runs the check on this very cluster. The check causes trouble of its own, so the timeline ends where it begins.
+ *
+ * A player may ask for the check before the timeline has the recovery. Then the check's result takes its place.
+ */
+export async function judgeWithDebrief(run: Run): Promise<IncidentVerdict & { readonly debrief: string }> {
+  const { moments, failingRoutes } = run.timeline
+  const atMs = run.cluster.elapsedMs
+  const verdict = await judge(run)
+  if (verdict.solved && failingRoutes.length > 0)
+    moments.push({ atMs, text: `The check finds that requests for ${listed(failingRoutes)} succeed again.` })
+  return { ...verdict, debrief: debriefText(run, moments) }
+}
+
 /** Markdown that also reads well as plain text. */
-export function debriefText(run: Run): string {
-  const { cause, timeline, path, manifest, repair, inPowerShell, prevention, inRealClusters, step, outage } =
-    debriefOf(run)
+export function debriefText(run: Run, timeline: readonly Moment[] = run.timeline.moments): string {
+  const { cause, path, manifest, repair, inPowerShell, prevention, inRealClusters, step, outage } = debriefOf(run)
   const block = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\``
   // Each line begins with a time, so no text of the player can close the block.
   const lines = timeline.map(({ atMs, text }) => `${clockTime(atMs)}  ${text}`)

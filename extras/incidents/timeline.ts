@@ -53,6 +53,11 @@ export class Timeline {
     return moments.toSpliced(KEPT_FIRST, 0, gap)
   }
 
+  /** The routes whose last line says that they fail. */
+  get failingRoutes(): string[] {
+    return [...this.#lastFailureMs.keys()]
+  }
+
   /** Forgets all that has happened so far. */
   clear(): void {
     this.#moments.length = 0

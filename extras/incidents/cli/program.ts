@@ -2,8 +2,8 @@
  * All that needs a cluster runs in a process of its own: this program. It is bundled for each task, so that a bug and
  * the player's code can take the place of a solution's files, and so that an endless loop in them can be ended.
  */
-import { judge, replay } from '../check.ts'
-import { debriefText } from '../debrief.ts'
+import { replay } from '../check.ts'
+import { debriefText, judgeWithDebrief } from '../debrief.ts'
 import type { HandIn } from '../hand-in.ts'
 import { INCIDENTS } from '../list.ts'
 import { serveIncident } from './server.ts'
@@ -34,9 +34,7 @@ async function carryOut(task: Task): Promise<void> {
       void tell({ result: {} })
     })
   }
-  // The check spoils the cluster.
-  const debrief = debriefText(run)
-  await tell({ result: { debrief, ...(task.do === 'check' && (await judge(run))) } })
+  await tell({ result: task.do === 'check' ? await judgeWithDebrief(run) : { debrief: debriefText(run) } })
 }
 
 process.once('disconnect', giveUp)

@@ -86,6 +86,8 @@ describeWith(['chromium'], 'the page of an incident', () => {
     expect(await check(incident, seed, moves)).toEqual({ solved: true, problems: [] })
     await site.open('incidents.html')
     await page.waitForSelector('table a.passed[href="incident-1.html"]')
+    await site.open('incident-1.html#seed=2')
+    await waitForText('#other-seeds', 'another seed: anna')
     expect(site.problems).toEqual([])
   })
 

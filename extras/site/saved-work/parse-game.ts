@@ -12,6 +12,8 @@ export interface GameMoves extends Pick<ClusterWork, 'moves'> {
 export interface SavedGame extends ClusterWork, Pick<HandIn, 'code' | 'rules' | 'kitVersion'> {
   /** How many hints were shown. */
   readonly hints: number
+  /** The seed as the player has typed it, unless that was its number. Games of release 2.1 and before lack it. */
+  readonly seedText?: string
   /** The text of a ticket's editor. Like `code`, it is only in the games of release 1.6 and before. */
   readonly manifest?: string
   /** The last attempt that has passed the check. */
@@ -27,6 +29,7 @@ const IS_WHOLE: Readonly<Record<string, (part: unknown) => boolean>> = {
   hints: (count) => typeof count === 'number' && count >= 0,
   rules: (version) => typeof version === 'number',
   kitVersion: (text) => typeof text === 'string',
+  seedText: (text) => typeof text === 'string',
   manifest: (text) => typeof text === 'string',
   solved: (handIn) => isObject(handIn) && areMoves(handIn.moves),
 }

@@ -77,7 +77,7 @@ let onClusterStart = async () => {}
 
 async function begin(): Promise<void> {
   const wasDamaged = openGame(game)
-  rememberSeed(incident, seedText)
+  rememberSeed(game, seedText)
   // Another tab may choose another seed, and a reload must still find this one.
   history.replaceState(history.state, '', `#${new URLSearchParams({ seed: seedText })}`)
   ;(part('seed') as HTMLInputElement).value = seedText

@@ -35,8 +35,9 @@ export function lastSeed(incident: string): string | undefined {
   return read(keyOf(incident, 'seed'))
 }
 
-export function rememberSeed(incident: string, text: string): void {
-  write(keyOf(incident, 'seed'), text)
+export function rememberSeed(game: Game, seedText: string): void {
+  write(keyOf(game.incident, 'seed'), seedText)
+  if (seedText !== String(game.seed)) changeGame(game, { seedText })
 }
 
 /** Returns the seeds with which the player has changed something. */
@@ -107,6 +108,7 @@ function importGame(game: Game, stored: SavedGame): void {
   const incoming = takeFiles(game, stored)
   if (!hasWork(own) || !continues(own, incoming)) saveMoves(game, movesOf(incoming))
   const solved = own.solved ?? incoming.solved
+  if (incoming.seedText) changeGame(game, { seedText: incoming.seedText })
   saveGame(game, { hints: Math.max(own.hints, incoming.hints), ...(solved && { solved }) })
 }
 
