@@ -4,6 +4,7 @@
  * A controller compares states, so no trace says why it acted. But it acts as soon as it learns of a change. So the
  * cause is the last thing that happened to the pod's owner before: its `spec` changed, or it lost another pod. If the
  * controller had known that for long, it answered something else, such as a new node or the clock, and no request is named.
+ * But some controllers replace a deleted pod only when it has ended. For them, the time counts from that news.
  */
 import type { Recording, TraceSpan } from './read-spans.ts'
 import { createsIt, findWrite, type Write, writesIn } from './writes.ts'
@@ -14,6 +15,8 @@ export interface Cause {
   readonly spans: readonly TraceSpan[]
   /** The watch event that brought the write to the controller. */
   readonly learned: TraceSpan | undefined
+  /** The watch event that brought the end of a deleted pod, if the controller has waited for it. */
+  readonly ended?: TraceSpan | undefined
 }
 
 const CONTROLLERS = 'kube-controller-manager'
@@ -31,11 +34,17 @@ export function causesOf(effect: Write, recording: Recording): Cause[] {
     .sort((a, b) => Number(a.write.request.startNs - b.write.request.startNs))
     .at(-1)
   if (!cause) return []
-  // A rolling update changes its ReplicaSets step by step, long after the Deployment was changed.
-  const mayTakeLong = String(key).startsWith('/registry/replicasets/')
-  if (cause.learned && atNs - cause.learned.startNs > LONGEST_REACTION_NS && !mayTakeLong) return []
-  const isControllersOwn = String(cause.write.request.attributes['user_agent.original']).startsWith(CONTROLLERS)
   const isLoss = cause === candidates[1]
+  // A rolling update changes its ReplicaSets step by step, and a StatefulSet creates one pod after the other.
+  const mayTakeLong =
+    String(key).startsWith('/registry/replicasets/') ||
+    String(cause.write.transaction.attributes['etcd.key']).startsWith('/registry/statefulsets/')
+  const isOld = (news: TraceSpan) => atNs - news.startNs > LONGEST_REACTION_NS
+  if (cause.learned && isOld(cause.learned) && !mayTakeLong) {
+    const ended = isLoss ? cause.spans.findLast((span) => reachesControllers(span) && span.startNs < atNs) : undefined
+    return ended && !isOld(ended) ? [{ ...cause, ended }] : []
+  }
+  const isControllersOwn = String(cause.write.request.attributes['user_agent.original']).startsWith(CONTROLLERS)
   return [...(isControllersOwn && !isLoss ? causesOf(cause.write, recording) : []), cause]
 }
 
@@ -65,9 +74,10 @@ function lastLoss(owner: string, beforeNs: bigint, recording: Recording): Cause 
 
 function causeOf(write: Write, spans: readonly TraceSpan[]): Cause {
   const revision = write.transaction.attributes['etcd.revision']
-  const learned = spans.find(
-    ({ name, component, attributes }) =>
-      name === 'watch event' && component === CONTROLLERS && attributes.revision === revision,
-  )
+  const learned = spans.find((span) => reachesControllers(span) && span.attributes.revision === revision)
   return { write, spans, learned }
+}
+
+function reachesControllers({ name, component }: TraceSpan): boolean {
+  return name === 'watch event' && component === CONTROLLERS
 }

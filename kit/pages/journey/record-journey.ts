@@ -12,11 +12,11 @@ export function recordJourney(pod: string, story: Story): Recording {
   const id = objectId('pods', namespace, name)
   const components = story.components.map(describeComponent).sort((a, b) => placeOf(a) - placeOf(b))
   const nodes = [...new Set(components.flatMap(({ node }) => node ?? []))].sort()
+  const needsBinding = story.steps.some(({ label }) => label === 'bind')
   const overviewAfter = (steps: readonly Step[]): Overview => {
     const has = (label: string) => steps.some((step) => step.label === label)
-    const node = has('bind') ? story.node : undefined
-    const status = has('ready') ? 'Running' : node ? 'ContainerCreating' : 'Pending'
-    const shown: OverviewPod = { id, kind: 'Pod', name, node, status, health: has('ready') ? 'ready' : 'waiting' }
+    const node = has('bind') || !needsBinding ? story.node : undefined
+    const shown: OverviewPod = { id, kind: 'Pod', name, node, ...stateOf(has, node) }
     return {
       components,
       // The traces do not have the status of nodes.
@@ -39,6 +39,13 @@ export function recordJourney(pod: string, story: Story): Recording {
     }),
   )
   return { marks, overviews: withoutRepeats(marks.map((_, at) => overviewAfter(story.steps.slice(0, at + 1)))) }
+}
+
+/** @param has whether a step with this label has happened */
+function stateOf(has: (label: string) => boolean, node: string | undefined): Pick<OverviewPod, 'status' | 'health'> {
+  if (has('ready')) return { status: 'Running', health: 'ready' }
+  if (has('fail')) return { status: 'Failed', health: 'failing' }
+  return { status: node ? 'ContainerCreating' : 'Pending', health: 'waiting' }
 }
 
 const placeOf = ({ program }: OverviewComponent) => (PROGRAMS as readonly string[]).indexOf(program)

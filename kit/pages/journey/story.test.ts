@@ -173,6 +173,32 @@ describe('the journey of a pod', () => {
     expect(late.summary).toMatch(/^The pod was ready after \d+ ms\. The pod became an endpoint after 85\.\d+ s\./)
   })
 
+  it('has the request that gave a ready pod the label of a Service', () => {
+    const slice = { 'etcd.key': '/registry/endpointslices/default/web-a', 'endpoints.ready': [POD] }
+    const recording = record([
+      steps[1]!,
+      request('kubelet', '/status', POD, { 'etcd.key': KEY, 'pod.ready': true }),
+      muchLater,
+      request('kubectl', '/pods/web-1', POD, { 'etcd.key': KEY, 'pod.ready': true }),
+      request('kubelet', '/status', POD, { 'etcd.key': KEY, 'pod.ready': true }),
+      request('kube-controller-manager', '/endpointslices', OWNER, slice, true),
+    ])
+    expect(storyOf(POD, recording).steps.at(-2)?.title).toBe('kubectl changes the pod web-1')
+  })
+
+  it('ends with the reason for which a kubelet has refused a pod with a nodeName', () => {
+    const placed = { 'etcd.key': KEY, 'pod.node': 'node-2' }
+    const recording = record([
+      request('kubectl', '/pods', POD, placed, true),
+      request('kubelet', '/status', POD, { ...placed, 'pod.phase': 'Failed', 'pod.reason': 'OutOfcpu' }),
+    ])
+    const refused = storyOf(POD, recording)
+    expect(refused.steps.at(-1)?.title).toBe('The pod is reported as failed, with the reason OutOfcpu')
+    expect(refused.summary).toContain('it failed with OutOfcpu')
+    const { overviews } = recordJourney('default/web-1', refused)
+    expect(overviews.at(-1)?.pods).toMatchObject([{ node: 'node-2', status: 'Failed' }])
+  })
+
   it('is not told of a pod that was never seen', () => {
     expect(recording.uidAt('/registry/pods/default/web')).toBe(undefined)
     expect(() => storyOf('33333333-2222-4333-8444-555555555555', recording)).toThrow('Nothing was recorded')
@@ -207,5 +233,24 @@ describe('a pod that is younger than its owner', () => {
     const { steps, startNs, endNs } = storyOf(POD, recording)
     expect(steps[0]?.title).toBe(title)
     expect(endNs - startNs).toBeLessThan(1_000_000_000n)
+  })
+
+  it('begins with a deletion long before, but only if the controller has waited for the end of that pod', () => {
+    const titlesWithEndAt = (endMs: number) => {
+      const recording = record([
+        request('kubectl', '/eviction', SIBLING, { ...sibling, 'etcd.revision': 3 }),
+        moment('kube-controller-manager', 'watch event', SIBLING, 7, { revision: 3 }),
+        muchLater,
+        moment('kube-controller-manager', 'watch event', SIBLING, endMs, { revision: 4 }),
+        request('kube-controller-manager', '/pods', POD, { 'etcd.key': KEY, 'owner.uid': OWNER }, true),
+      ])
+      return storyOf(POD, recording).steps.map(({ title }) => title)
+    }
+    expect(titlesWithEndAt(85_000).slice(0, 3)).toEqual([
+      'kubectl evicts the pod web-0',
+      'A controller learns of it by its watch',
+      'A controller learns that the pod web-0 has ended',
+    ])
+    expect(titlesWithEndAt(30_000)[0]).toBe('kube-controller-manager creates the pod web-1')
   })
 })

@@ -36,7 +36,7 @@ export interface Story {
   readonly steps: readonly Step[]
   /** Of the cluster. */
   readonly components: readonly string[]
-  /** Where the pod was bound. */
+  /** Where the pod was bound, or which node its manifest names. */
   readonly node?: string | undefined
   /** Says how long the journey took, or where the pod is if it has not arrived. */
   readonly summary: string
@@ -52,13 +52,15 @@ export function storyOf(uid: string, recording: Recording): Story {
     ...creation(spans, recording),
     ...scheduling(spans, recording),
     ...kubelet(spans),
-    ...lateService(uid, spans, recording),
+    ...failure(spans),
+    ...lateChange(uid, spans, recording),
     ...service(uid, spans, recording),
   ].sort((a, b) => Number(a.startNs - b.startNs))
   const [first] = steps
   if (!first) throw new Error('Nothing was recorded about this pod. It is probably older than the recording.')
   const endNs = steps.reduce((last, step) => (step.endNs > last ? step.endNs : last), first.endNs)
-  const node = bindingIn(spans)?.transaction.attributes['pod.node'] as string | undefined
+  const placed = findWrite(spans, ({ transaction }) => 'pod.node' in transaction.attributes)
+  const node = placed?.transaction.attributes['pod.node'] as string | undefined
   const summary = summaryOf(steps, endNs, node, writesIn(spans).at(-1))
   return { steps, components: recording.components().sort(), node, summary, startNs: first.startNs, endNs }
 }
@@ -75,10 +77,11 @@ function summaryOf(steps: readonly Step[], endNs: bigint, node: string | undefin
     return `${whenReady}The pod became an endpoint after ${total}. No kube-proxy has written rules for it.`
   if (has('ready'))
     return `The pod was ready ${total} after the first request. No Service leads to it, so it has no rules.`
-  const { 'pod.phase': phase, 'object.deleted': isDeleted } = last?.transaction.attributes ?? {}
+  const { 'pod.phase': phase, 'pod.reason': reason, 'object.deleted': isDeleted } = last?.transaction.attributes ?? {}
   if (phase === 'Succeeded') return `The pod ran to its end on ${node}, and was never reported as ready.`
   if (isDeleted) return 'The pod has not arrived: it was deleted before it was ready.'
-  if (phase === 'Failed') return 'The pod has not arrived: it failed before it was ready.'
+  if (phase === 'Failed')
+    return `The pod has not arrived: it failed${reason ? ` with ${reason}` : ''} before it was ready.`
   if (!node) return 'The pod has not arrived: it is still Pending, and has no node.'
   return `The pod has not arrived: it is ${phase === 'Running' ? 'Running' : 'still Pending'} on ${node}, and is not ready.`
 }
@@ -96,9 +99,14 @@ const firstSliceOf = (uid: string, recording: Recording) =>
 /** A Deployment creates a ReplicaSet, which creates the pod: the story begins with the request for the Deployment. */
 function causes(spans: readonly TraceSpan[], recording: Recording): Step[] {
   const created = findWrite(spans, createsIt)
-  return (created ? causesOf(created, recording) : []).flatMap(({ write, spans: ofCause, learned }) => {
+  return (created ? causesOf(created, recording) : []).flatMap(({ write, spans: ofCause, learned, ended }) => {
     const title = `A controller learns of ${createsIt(write) ? objectOf(write) : 'it'} by its watch`
-    return [requestStep(write, ofCause), ...(learned ? arrival([learned], 'kube-controller-manager', title) : [])]
+    const titleOfEnd = `A controller learns that ${objectOf(write)} has ended`
+    return [
+      requestStep(write, ofCause),
+      ...(learned ? arrival([learned], 'kube-controller-manager', title) : []),
+      ...(ended ? arrival([ended], 'kube-controller-manager', titleOfEnd) : []),
+    ]
   })
 }
 
@@ -210,16 +218,37 @@ function kubelet(spans: readonly TraceSpan[]): Step[] {
   ]
 }
 
-/** The request for the pod's Service, if the pod was ready before and has waited for it. */
-function lateService(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {
-  const serviceUid = firstSliceOf(uid, recording)?.attributes['owner.uid']
-  const ofService = typeof serviceUid === 'string' ? recording.spansOf(serviceUid) : []
-  // The same request first writes the record of the cluster IPs that are taken.
-  const isOfService = ({ transaction }: Write) =>
-    String(transaction.attributes['etcd.key']).includes('/services/specs/')
-  const created = findWrite(ofService, (write) => createsIt(write) && isOfService(write))
+/** The report that the pod has failed, if it was never ready. A kubelet that refuses a pod starts nothing before. */
+function failure(spans: readonly TraceSpan[]): Step[] {
+  const failed = findWrite(spans, ({ transaction }) => transaction.attributes['pod.phase'] === 'Failed')
+  if (!failed || readinessIn(spans)) return []
+  const { 'pod.reason': reason, 'pod.message': message } = failed.transaction.attributes
+  const title = `The pod is reported as failed${reason ? `, with the reason ${reason}` : ''}`
+  return [{ ...requestStep(failed, spans, 'fail', title), text: message?.toString() }]
+}
+
+/**
+ * The request that made a Service select the pod, if the pod was ready before and has waited for it. It has created the
+ * Service, or has changed the selector or the pod's labels.
+ */
+function lateChange(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {
+  const slice = firstSliceOf(uid, recording)
   const ready = readinessIn(spans)
-  return created && ready && created.request.startNs > ready.request.startNs ? [requestStep(created, ofService)] : []
+  if (!slice || !ready) return []
+  const serviceUid = slice.attributes['owner.uid']
+  const ofService = typeof serviceUid === 'string' ? recording.spansOf(serviceUid) : []
+  const mayBeCause = ({ request, transaction }: Write) =>
+    request.startNs > ready.request.startNs &&
+    request.startNs < slice.startNs &&
+    !String(request.attributes.path).endsWith('/status') &&
+    // The request for a Service first writes the record of the cluster IPs that are taken.
+    /^\/registry\/(pods|services\/specs)\//.test(String(transaction.attributes['etcd.key']))
+  const steps = [spans, ofService].flatMap((ofObject) =>
+    writesIn(ofObject)
+      .filter(mayBeCause)
+      .map((write) => ({ ...requestStep(write, ofObject), text: 'From now on, the Service selects the pod.' })),
+  )
+  return steps.sort((a, b) => Number(a.startNs - b.startNs)).slice(-1)
 }
 
 function service(uid: string, spans: readonly TraceSpan[], recording: Recording): Step[] {

@@ -39,5 +39,12 @@ function factsOf({ kind, spec, status, endpoints = [] }: Stored<Pod & EndpointSl
   }
   if (kind !== 'Pod') return {}
   const isReady = status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
-  return { 'pod.node': spec?.nodeName, 'pod.phase': status?.phase, 'pod.ready': isReady, 'pod.ip': status?.podIP }
+  return {
+    'pod.node': spec?.nodeName,
+    'pod.phase': status?.phase,
+    'pod.reason': status?.reason,
+    'pod.message': status?.message,
+    'pod.ready': isReady,
+    'pod.ip': status?.podIP,
+  }
 }
