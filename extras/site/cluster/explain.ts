@@ -21,6 +21,7 @@ import type { Session } from './session.ts'
 type Details = Partial<Explanation<Action>>
 
 const LOG_LINES = 60
+const NOT_SCHEDULED = 'It was created with a nodeName, so the scheduler has not chosen its node.'
 /** The function that decides for each filter of the scheduler. */
 const FILTER_SYMBOLS: Readonly<Record<string, string>> = {
   NodeUnschedulable: 'isOpenFor',
@@ -95,6 +96,7 @@ function schedulingDetails(id: string, pod: Stored<Pod>, { state, cluster, markL
   if (!hasNode && scheduler && scheduler.state !== 'running') {
     return { now: `It has no node, because the scheduler is ${scheduler.state}.` }
   }
+  if (markLog.placedByManifest.has(id)) return { facts: [NOT_SCHEDULED] }
   if (state.isSmall) return {}
   const placement = (hasNode && markLog.placements.get(id)) || placementNow(state)
   const workloads: Workloads = (resource) => (cluster.spreadsByDefault ? state.list(resource) : [])

@@ -125,6 +125,14 @@ describe('the playground', () => {
     expect(actions.map(({ label }) => label)).toEqual(['Describe', 'Delete'])
   })
 
+  it('gives no reasons of the scheduler for a pod that it has not placed', async () => {
+    const session = await startPlayground()
+    await type(session, `kubectl run placed --image=nginx --overrides='{"spec":{"nodeName":"node-1"}}'`)
+    const { facts, verdicts } = explain('pods/default/placed', session)
+    expect(facts).toEqual([expect.stringContaining('created with a nodeName')])
+    expect(verdicts).toBeUndefined()
+  })
+
   it('marks the election after the leader of etcd has stopped', async () => {
     const session = await startPlayground()
     const [leader] = [...session.cluster.raftStatus()].find(([, { role }]) => role === 'leader')!

@@ -76,15 +76,25 @@ async function detailsOf({ resource, namespace, name }: ObjectAddress, client: A
   const { managedFields: _long, ...metadata } = object.metadata
   return {
     text: yamlText({ ...object, metadata }),
-    events: events.items.map(({ type, reason = '', message = '', count }) => ({
-      isWarning: type === 'Warning',
-      reason,
-      message,
-      count: count ?? 1,
-    })),
+    events: events.items
+      .filter((event) => isAbout(event, object))
+      .map(({ type, reason = '', message = '', count }) => ({
+        isWarning: type === 'Warning',
+        reason,
+        message,
+        count: count ?? 1,
+      })),
     containers: resource === 'pods' ? containersOf(object as Pod) : [],
     replicas: (object as { spec?: { replicas?: number } }).spec?.replicas,
   }
+}
+
+/** An earlier object may have had the same name, as the pods of a StatefulSet do. */
+function isAbout({ involvedObject }: CoreEvent, { metadata }: ApiObject): boolean {
+  const uid = involvedObject?.uid
+  // A kubelet gives its node's name in the place of the uid, and knows a static pod by another uid than its mirror has.
+  const known = [metadata?.uid, metadata?.name, metadata?.annotations?.['kubernetes.io/config.mirror']]
+  return !uid || known.includes(uid)
 }
 
 function containersOf({ spec }: Pod): string[] {

@@ -29,6 +29,8 @@ export interface ComponentView extends OverviewComponent {
   readonly restarts: number
   /** Whether it is a process of this machine. */
   readonly canBeKilled: boolean
+  /** It runs on another machine, so its log cannot be read. */
+  readonly isRemote?: true
   /** Only a member of etcd that answers has this. */
   readonly raft?: MemberReport
 }

@@ -58,6 +58,14 @@ it('a component is healthy if it does its work, not only if its process runs', (
   expect(describeComponents(seen).filter(({ isLeader }) => isLeader)).toHaveLength(2)
 })
 
+it('names the leader of the highest term, while a deposed one still takes itself for the leader', () => {
+  const deposed = { ...seen.members.get('etcd-1')!, cut: 'both' as const }
+  const elected = { ...seen.members.get('etcd-1')!, term: 4 }
+  const members = new Map(Object.entries({ 'etcd-1': deposed, 'etcd-2': elected }))
+  const [first, second] = describeComponents({ ...seen, members })
+  expect([first?.isLeader, second?.isLeader]).toEqual([false, true])
+})
+
 it('does not call a member down that only has no leader', () => {
   const report = { ...seen.members.get('etcd-1')!, role: 'candidate', hasLeader: false }
   const [member] = describeComponents({ ...seen, members: new Map([['etcd-1', report]]) })
@@ -93,6 +101,7 @@ it('of a cluster on another machine, it shows what the API server knows', () => 
     'kubelet-node-2 unhealthy: no heartbeat',
   ])
   expect(describeComponents(remote).some(({ canBeKilled }) => canBeKilled)).toBe(false)
+  expect(describeComponents(remote).every(({ isRemote }) => isRemote)).toBe(true)
 })
 
 it("marks the components that run the learner's code", () => {

@@ -12,6 +12,7 @@ import type { ClusterState, ComponentState } from '#cluster/data/cluster-state.t
 import { switchedOffNodeOf } from '#cluster/processes/running-state.ts'
 import type { Lease, Node } from '#kit/api/objects.ts'
 import type { MemberReport } from '#kit/etcd-api/member-report.ts'
+import { currentLeader } from '../picture/current-leader.ts'
 import type { ComponentView, Health } from './cluster-view.ts'
 
 export interface Observations {
@@ -69,6 +70,7 @@ function describeRemote(seen: Observations): ComponentView[] {
     ...viewOf(name, reportOf(name, seen)),
     restarts: 0,
     canBeKilled: false,
+    isRemote: true,
   }))
 }
 
@@ -83,7 +85,7 @@ function reportOf(name: string, seen: Observations): Report {
   const isSmall = seen.small?.includes(program)
   const startedMs = seen.processes?.[name]?.startedMs ?? 0
   const wasAsked = seen.askedMs >= startedMs
-  if (program === 'etcd' && !isSmall) return wasAsked ? reportOfMember(seen.members.get(name)) : STARTING
+  if (program === 'etcd' && !isSmall) return wasAsked ? reportOfMember(name, seen) : STARTING
   if (program === 'kube-apiserver' && !wasAsked) return STARTING
   if (program === 'kube-apiserver')
     return seen.problem ? { health: 'unhealthy', says: 'does not answer' } : { health: 'healthy', says: 'answers' }
@@ -92,10 +94,11 @@ function reportOf(name: string, seen: Observations): Report {
   return { health: 'healthy', says: 'runs' }
 }
 
-function reportOfMember(member: MemberReport | undefined): Report {
+function reportOfMember(name: string, { members }: Observations): Report {
+  const member = members.get(name)
   if (!member) return { health: 'unhealthy', says: 'does not answer' }
   const { role, term, hasLeader, cut } = member
-  const isLeader = role === 'leader'
+  const isLeader = member === currentLeader(members.values())
   const says = `${role}, term ${term}`
   if (cut !== 'none') return { health: 'unhealthy', says: `${says}, cut off`, isLeader, raft: member }
   // A member without a leader is not down: it runs, and can vote.

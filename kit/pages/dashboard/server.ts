@@ -57,7 +57,10 @@ export async function startDashboardServer(options: DashboardOptions): Promise<D
       else send(response, codeOf(error), 'text/plain', describeError(error))
     })
   })
-  await once(server.listen(options.port, '127.0.0.1'), 'listening')
+  await once(server.listen(options.port, '127.0.0.1'), 'listening').catch((cause: NodeJS.ErrnoException) => {
+    const problem = cause.code === 'EADDRINUSE' ? 'is in use' : `cannot be used (${cause.code})`
+    throw new Error(`Port ${options.port} ${problem}. Choose another one with --port, or leave that flag out.`)
+  })
   door = { port: (server.address() as AddressInfo).port, token }
   return {
     address: `http://127.0.0.1:${door.port}/?token=${token}`,

@@ -66,6 +66,21 @@ it('shows pods as they come and go', async () => {
   expect(await api.client.get(resources.pods, POD)).toHaveProperty('metadata.deletionTimestamp')
 })
 
+it('shows the Events of a pod, but not those of an earlier pod with its name', async () => {
+  const { uid } = (await api.client.get(resources.pods, POD)).metadata
+  for (const [reason, ofUid] of Object.entries({ Killing: 'earlier', Started: uid })) {
+    const metadata = { namespace: 'default', name: reason.toLowerCase() }
+    const involvedObject = { kind: 'Pod', namespace: 'default', name: POD.name, uid: ofUid }
+    await api.client.create(resources.coreEvents, { metadata, involvedObject, reason })
+  }
+  expect(await (await ask({ do: 'details', ...POD })).json()).toMatchObject({ events: [{ reason: 'Started' }] })
+})
+
+it('advises another port if its own is in use', async () => {
+  const options = { name: 'sim', kubeconfig: join(folder, 'kubeconfig'), port: Number(at('/').port) }
+  await expect(startDashboard(options)).rejects.toThrow(/^Port \d+ is in use\. Choose another one with --port/)
+})
+
 it('says what went wrong', async () => {
   const missing = await ask({ do: 'details', ...POD, name: 'web-2' })
   expect([missing.status, await missing.text()]).toEqual([404, expect.stringContaining('web-2')])

@@ -19,12 +19,13 @@ export interface StartOptions {
 }
 
 export async function startDashboard({ name, kubeconfig, directory, port }: StartOptions): Promise<DashboardServer> {
+  const page = renderDashboard(name)
   const client = createApiClient(loadKubeconfig(kubeconfig), 'dashboard')
   const processes = directory && localProcesses(directory)
   const cluster = watchCluster(client, name, processes)
   const server = await startDashboardServer({
     port,
-    page: renderDashboard(name),
+    page,
     view: cluster.view,
     onChange: cluster.onChange,
     answer: (request) => answerPage(request, client, processes),
@@ -32,6 +33,11 @@ export async function startDashboard({ name, kubeconfig, directory, port }: Star
       if (!directory) throw new Error(REMOTE_JOURNEY)
       return renderJourney(`${namespace}/${pod}`, journeyOf(directory, namespace, pod))
     },
+  }).catch((error) => {
+    // The watches would keep the process alive.
+    cluster.stop()
+    client.close()
+    throw error
   })
   return {
     address: server.address,

@@ -1,5 +1,6 @@
 /** A simulated cluster as an overview. */
 import type { ComponentStatus } from '#simulation/component.ts'
+import { currentLeader } from '../picture/current-leader.ts'
 import { describeObjects } from '../picture/describe-objects.ts'
 import type { Overview, OverviewComponent, OverviewNode } from '../picture/overview.ts'
 import { componentStories } from '../picture/stories.ts'
@@ -23,7 +24,10 @@ function describeComponent(status: ComponentStatus, cluster: ClusterState, waiti
   const known = { name, program, node, state }
   if (state !== 'running') return { ...known, says: state }
   const raft = program === 'etcd' ? cluster.raftStatus().get(name) : undefined
-  if (raft) return { ...known, says: `${raft.role} in term ${raft.term}`, isLeader: raft.role === 'leader' }
+  if (raft) {
+    const isLeader = raft.role === 'leader' && raft.term === currentLeader(cluster.raftStatus().values())?.term
+    return { ...known, says: `${raft.role} in term ${raft.term}`, isLeader }
+  }
   if (program === 'kube-scheduler' && waitingPods > 0) return { ...known, says: `${waitingPods} waiting` }
   return { ...known, says: componentStories[program]?.role ?? state }
 }

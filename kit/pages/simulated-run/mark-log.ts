@@ -29,6 +29,8 @@ export class MarkLog {
   readonly heartbeats = new Set<string>()
   /** By the id of a pod that exists. */
   readonly placements = new Map<string, Placement>()
+  /** The ids of the existing pods that were created with a `nodeName`. */
+  readonly placedByManifest = new Set<string>()
   readonly past: Past
   readonly #cluster: SimulatedCluster
   readonly #numberByRevision = new Map<number, number>()
@@ -110,7 +112,12 @@ export class MarkLog {
     const symbol = this.#cluster.isSmall ? smallSymbolOf(write.by) : description.symbol
     this.#add({ ...description, symbol }, write.by, write.atMs, cause)
     this.past.record(write)
-    if (!write.after) this.placements.delete(about)
+    if (!write.after) {
+      this.placements.delete(about)
+      this.placedByManifest.delete(about)
+    }
+    if (write.resource === 'pods' && !write.before && (write.after as Pod).spec?.nodeName)
+      this.placedByManifest.add(about)
     if (label === 'bind')
       this.placements.set(about, {
         nodes: this.#cluster.list<Node>(resources.nodes),

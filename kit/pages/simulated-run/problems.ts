@@ -9,6 +9,7 @@ import type { ComponentError } from '#simulation/logs.ts'
 import type { Violation } from '#simulation/rules/rule.ts'
 import { watchRules } from '#simulation/rules/watch-rules.ts'
 import { readableStack } from '../linker/evaluate.ts'
+import { currentLeader } from '../picture/current-leader.ts'
 import type { Problem } from '../picture/explanation.ts'
 import { clockTime, componentId, componentTitle, objectId } from '../picture/overview.ts'
 
@@ -39,7 +40,7 @@ export function followProblems(cluster: SimulatedCluster, hasOwnCode: boolean): 
     if (found.size < MAX_PROBLEMS)
       for (const violation of rules?.violations() ?? [])
         if (violation.write) note(violation.rule.name, problemOf(violation))
-    const leader = [...cluster.raftStatus().values()].find(({ role }) => role === 'leader')
+    const leader = currentLeader(cluster.raftStatus().values())
     if (leader && (leader.commitIndex > commitIndex || leader.commitIndex === leader.lastIndex)) {
       commitIndex = leader.commitIndex
       committedAtMs = cluster.elapsedMs

@@ -2,11 +2,15 @@
 import type { ClusterView } from '../cluster-view.ts'
 import type { PageRequest } from '../page-requests.ts'
 
+const STOPPED = 'The dashboard has stopped: run "npm run dashboard" again.'
+
 const token = new URLSearchParams(location.search).get('token') ?? ''
 
 /** Throws an error with the server's words. */
 export async function ask<Answer = { text: string }>(request: PageRequest): Promise<Answer> {
-  const response = await fetch(addressOf('/ask'), { method: 'POST', body: JSON.stringify(request) })
+  const response = await fetch(addressOf('/ask'), { method: 'POST', body: JSON.stringify(request) }).catch((cause) => {
+    throw new Error(STOPPED, { cause })
+  })
   if (!response.ok) throw new Error(await response.text())
   return (await response.json()) as Answer
 }
@@ -19,5 +23,5 @@ export function addressOf(path: string, query: Readonly<Record<string, string>> 
 export function followChanges(show: (view: ClusterView) => void, lost: (why: string) => void): void {
   const changes = new EventSource(addressOf('/changes'))
   changes.onmessage = ({ data }) => show(JSON.parse(data))
-  changes.onerror = () => lost('The dashboard has stopped: run "npm run dashboard" again.')
+  changes.onerror = () => lost(STOPPED)
 }

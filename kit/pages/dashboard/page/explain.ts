@@ -57,7 +57,8 @@ function stateOf({ health, says, restarts, isMine, raft }: ComponentView): strin
   return `${health === 'unknown' ? 'Its health is not known' : `It is ${health}`}: ${says}.${inRaft}${isMine ? ' It runs your code.' : ''}${restarted}`
 }
 
-function componentActions({ name: component, canBeKilled, raft }: ComponentView): Action[] {
+function componentActions({ name: component, canBeKilled, isRemote, raft }: ComponentView): Action[] {
+  if (isRemote) return []
   const log: Action = { label: 'Log', request: { do: 'component-log', component } }
   const kill: Action = { label: 'Kill', request: { do: 'kill', component } }
   const network: Action =
