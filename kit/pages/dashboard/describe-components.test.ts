@@ -59,7 +59,7 @@ it('a component is healthy if it does its work, not only if its process runs', (
 })
 
 it('names the leader of the highest term, while a deposed one still takes itself for the leader', () => {
-  const deposed = { ...seen.members.get('etcd-1')!, cut: 'both' as const }
+  const deposed = { ...seen.members.get('etcd-1')!, cut: 'network-and-clock' as const }
   const elected = { ...seen.members.get('etcd-1')!, term: 4 }
   const members = new Map(Object.entries({ 'etcd-1': deposed, 'etcd-2': elected }))
   const [first, second] = describeComponents({ ...seen, members })
