@@ -51,12 +51,16 @@ async function leadAfter(outcome: StepOutcome, mine = String(outcome.lab.number)
   return (await leadAfterSave(outcome, { root, directory, paint })).join('\n')
 }
 
+function leadIn(cluster: string, mine: readonly number[]): string[] {
+  return leadAtStart({ root, directory: clusterDirectory(cluster, root), paint }, mine)
+}
+
 describe.each(labs)('in lab $number, the terminal', (lab) => {
   const [first, second, ...later] = coreSteps(lab) as [Step, Step, ...Step[]]
   const writeLine = (step: Step) => new RegExp(`npm run guide ${step.id}\\n +Write: \\S+ \\(labs/\\S+\\.ts:\\d+\\)$`)
 
   it('names the first task at the start, and later the function at which one has stopped', () => {
-    const lead = () => leadAtStart(root, [lab.number], paint).join('\n')
+    const lead = () => leadIn('default', [lab.number]).join('\n')
     expect(lead()).toMatch(writeLine(first))
     expect(lead()).toContain(`Write: ${lab.core.firstTask!.part} `)
     write(lab, first)
@@ -86,7 +90,9 @@ describe.each(labs)('in lab $number, the terminal', (lab) => {
     expect(lead.replaceAll('\n', ' ')).toContain(lab.core.built)
     expect(lead).toMatch(new RegExp(`Next +npm run lab ${next} `))
     const mine = [lab.number, next].sort().join()
-    expect(lead.match(/npm start.*/g)).toEqual([`npm start -- --mine ${mine} --watch --name demo --runtime fake`])
+    // The first task of lab 4 has a cluster of its own.
+    const commands = next === 4 ? null : [`npm start -- --mine ${mine} --watch --name demo --runtime fake`]
+    expect(lead.match(/npm start.*/g)).toEqual(commands)
   })
 })
 
@@ -121,13 +127,13 @@ describe('the terminal', () => {
 
   it('goes on with a step that is begun, also if one before it is not', () => {
     write(scheduler, coreSteps(scheduler)[2]!, 1)
-    expect(leadAtStart(root, [3], paint).join('\n')).toContain('Write: SchedulingQueue.add ')
+    expect(leadIn('default', [3]).join('\n')).toContain('Write: SchedulingQueue.add ')
   })
 
   it('names a mistake at the start, and not the function after it', () => {
     const { step } = write(scheduler, coreSteps(scheduler)[0]!, 1)
     prepareVerdicts(root, scheduler)([{ step, status: 'wrong', tests: [] }])
-    expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('To see why: npm run lab 3.3')])
+    expect(leadIn('default', [3])).toEqual([expect.stringContaining('To see why: npm run lab 3.3')])
   })
 
   it('does not say that a step fails if its tests have run out of time', () => {
@@ -135,11 +141,11 @@ describe('the terminal', () => {
     rmSync(join(root, '.lab'), { recursive: true })
     const problem = { name: 'Error', message: 'Hook timed out in 5000ms' }
     prepareVerdicts(root, scheduler)([{ step, status: 'broken', tests: [], problem }])
-    expect(leadAtStart(root, [3], paint)).toEqual([expect.stringContaining('written, but not tested yet')])
+    expect(leadIn('default', [3])).toEqual([expect.stringContaining('written, but not tested yet')])
   })
 
   it('does not take a written step for finished if nobody has tested it, or if its tests have changed', () => {
-    const lead = () => leadAtStart(root, [3], paint).join('\n')
+    const lead = () => leadIn('default', [3]).join('\n')
     write(scheduler, coreSteps(scheduler)[0]!)
     expect(lead()).toContain('Next: step 3.2')
     writeFiles(root, [['labs/03-scheduler/tests/new.test.ts', '']])
@@ -150,8 +156,16 @@ describe('the terminal', () => {
     const last = labs.map(finishCore)[4]!
     expect(await leadAfter(last)).toMatch(/^\nYou have finished all six cores\..*Next +npm run finale -- --labs/s)
     write(controllers, controllers.steps[4]!, 3)
-    const lead = leadAtStart(root, [1, 2, 3, 4, 5, 6], paint).join('\n')
+    const lead = leadIn('default', [1, 2, 3, 4, 5, 6]).join('\n')
     expect(lead).toMatch(/^You have finished all six cores\.\nnpm run finale -- --labs .*\nNext: optional step 4\.5/)
+  })
+
+  it("keeps the first draft of lab 4, which deletes pods, out of the learner's own cluster", async () => {
+    expect(leadIn('default', [4]).join('\n')).toContain('Stop this cluster first')
+    expect(leadIn('book', [4]).join('\n')).not.toContain('Stop this cluster')
+    const lastOfLab3 = finishCore(scheduler)
+    expect(await leadAfter(lastOfLab3, '3')).not.toContain('npm start')
+    expect(await leadAfter(lastOfLab3, '3,4')).toContain('Stop this cluster first')
   })
 
   it('keeps the earlier labs in the command', async () => {

@@ -31,15 +31,19 @@ export interface Leading {
   readonly signal?: AbortSignal
 }
 
-export function leadAtStart(root: string, mine: readonly number[], paint: Paint): string[] {
+const STOP_THIS_CLUSTER =
+  '    Stop this cluster first: your draft would delete its pods. The guide starts the cluster "book".'
+
+export function leadAtStart(leading: Leading, mine: readonly number[]): string[] {
+  const { root, paint } = leading
   if (mine.length === 0) return []
   const labs = readCatalog(root)
   const progress = labs.flatMap((lab) => readProgress(root, lab))
   const next = chooseNext(progress.filter(({ lab }) => mine.includes(lab.number)))
   const [openLab] = labsWithOpenCore(progress)
   const finale = [paint.good(allCoresDone(labs)), `${paint.link(FINALE_OF_LABS)} ${FINALE_TEXT}.`]
-  if (!openLab) return [...finale, ...(next ? nextStepLines(root, next, paint) : [])]
-  if (next && (isInCore(next.lab, next.step) || next.state !== 'untouched')) return nextStepLines(root, next, paint)
+  if (!openLab) return [...finale, ...(next ? nextStepLines(leading, next) : [])]
+  if (next && (isInCore(next.lab, next.step) || next.state !== 'untouched')) return nextStepLines(leading, next)
   return [
     `Next: the core of lab ${openLab.number}, whose saves this cluster does not load: ${paint.link(`npm run lab ${openLab.number}`)}`,
   ]
@@ -70,7 +74,7 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
 
   const next = await findNextStep(root, lab, step, signal)
   const experiment = hasExperiment(root, lab, step) ? [experimentOffer(step, paint)] : []
-  if (next) return [...experiment, ...nextStepLines(root, { lab, step: next, state: 'begun' }, paint)]
+  if (next) return [...experiment, ...nextStepLines(leading, { lab, step: next, state: 'begun' })]
   if (!isInCore(lab, step)) return [...experiment, `Next: ${paint.link('npm run lab')} shows what is left.`]
 
   const nextLab = findNextLab(root, lab)
@@ -88,7 +92,7 @@ export async function leadAfterSave(outcome: StepOutcome, leading: Leading): Pro
     PAGE_WIDTH,
   )
   const isLoaded = nextLab && cluster?.watchedLabs.includes(nextLab.number)
-  return ['', ...ending, ...(isLoaded ? ['', ...leadAtStart(root, [nextLab.number], paint)] : [])]
+  return ['', ...ending, ...(isLoaded ? ['', ...leadAtStart(leading, [nextLab.number])] : [])]
 }
 
 /** Only a first task with an experiment in the cluster has shown harm before. */
@@ -100,7 +104,7 @@ export function namePart({ symbol, file, line }: Part, paint: Paint): string {
   return `${paint.strong(symbol)} (${paint.link(line === undefined ? file : `${file}:${line}`)})`
 }
 
-function nextStepLines(root: string, { lab, step, state }: StepProgress, paint: Paint): string[] {
+function nextStepLines({ root, directory, paint }: Leading, { lab, step, state }: StepProgress): string[] {
   const parts = readParts(root, lab, step)
   const part = nextPart(parts)
   const named = `${isInCore(lab, step) ? '' : 'optional '}step ${step.id}, ${step.title}`
@@ -111,8 +115,10 @@ function nextStepLines(root: string, { lab, step, state }: StepProgress, paint: 
 
   const task = isNotBegun(parts) ? firstTaskIn(lab, step) : undefined
   const size = isNotBegun(parts) && sizeOf(step)
+  const isWrongCluster = task?.draftDeletesPods && directory.name !== 'book'
   return [
     task ? firstTaskSentence(task) : `Next: ${named}${size ? ` (${size})` : ''}`,
+    ...(isWrongCluster ? [paint.open(STOP_THIS_CLUSTER)] : []),
     `    Guide: ${paint.link(`npm run guide ${step.id}`)}`,
     `    Write: ${namePart(parts.find(({ symbol }) => symbol === task?.part) ?? part, paint)}`,
   ]

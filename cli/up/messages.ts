@@ -95,7 +95,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   // The small components are written in lessons, which lead the way themselves. A whole Raft replaces lab 1's first tasks.
   const hasLead = (lab: number) => !flags.small?.includes(lab) && !(flags.wholeRaft && lab === 1)
   const labs = flags.watch && isReady ? parseMine(flags.mine).filter(hasLead) : []
-  const lead = leadAtStart(repositoryRoot, labs, paint)
+  const lead = leadAtStart({ root: repositoryRoot, directory, paint }, labs)
   const heading = isReady
     ? `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}.`
     : `${paint.bad('The cluster does not work as it should.')} It stays up for a closer look.`

@@ -87,6 +87,8 @@ export interface FirstTask {
   readonly minutes: number
   /** The tools with which one can watch its effect in a cluster. Undefined if only the tests show that effect. */
   readonly clusterNeeds?: string | undefined
+  /** The guide's first draft deletes pods. So the task runs in the cluster "book", and no advice may offer another one. */
+  readonly draftDeletesPods?: boolean
 }
 
 /** A sync program's copy, such as `03-scheduler 2`, is no lab. */
@@ -184,9 +186,9 @@ function parseCore(value: unknown, steps: readonly Step[], wrong: (what: string)
 
 function parseFirstTask(value: unknown, wrong: (what: string) => Error): FirstTask {
   const malformed = () => wrong('firstTask must be a mapping with the strings part and goal, and the number minutes')
-  const { part, goal, minutes, clusterNeeds } = record(value, malformed)
+  const { part, goal, minutes, clusterNeeds, draftDeletesPods } = record(value, malformed)
   if (typeof part !== 'string' || typeof goal !== 'string' || typeof minutes !== 'number') throw malformed()
-  return { part, goal, minutes, clusterNeeds: clusterNeeds?.toString() }
+  return { part, goal, minutes, clusterNeeds: clusterNeeds?.toString(), draftDeletesPods: draftDeletesPods === true }
 }
 
 function parseChanges(value: unknown, wrong: (what: string) => Error): StepChange[] {

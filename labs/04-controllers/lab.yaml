@@ -7,6 +7,7 @@ core:
     goal: keep one app from taking over another
     minutes: 30
     clusterNeeds: kubectl
+    draftDeletesPods: true
   built: >-
     You have built controllers that heal a cluster. Their queue loses no change. They keep the right number of pods
     although their cache lags, and notice a dead node without trusting its clock.

@@ -45,6 +45,7 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
   const cluster = watchedCluster(root, ownName('default'), terminal.environment)
   const book = watchedCluster(root, ownName('book'), terminal.environment)
   const read = (file: string) => readFileSync(join(root, file), 'utf8')
+  const beginsInBook = lab.core.firstTask?.draftDeletesPods
   const written = new Set<string>()
   /** Undefined until the cluster runs. */
   let contentsAtStart: string[] | undefined
@@ -72,10 +73,10 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     return runtime === 'fake' ? [...flags, '--runtime', 'fake'] : flags
   }
 
-  /** Starts the cluster with the command in the guide of the core's first step. */
+  /** Starts the learner's own cluster with the command in the guide of the core's first step. */
   async function start(): Promise<void> {
     const { firstTask, readSeeIt } = readStepGuide(lab, lab.core.steps[0]!)
-    await cluster.start(...flagsOf(readSeeIt().start ?? firstTask(1)[0]!))
+    await cluster.start(...flagsOf(readSeeIt().start ?? firstTask(beginsInBook ? 6 : 1)[0]!))
     contentsAtStart = await eventually(async () => {
       const lines = await contents()
       expect(lines).toContain('configmap/kube-root-ca.crt')
@@ -84,10 +85,10 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     }, ANSWER_WITHIN_MS)
   }
 
-  async function load(file: string, code: string): Promise<void> {
+  async function load(file: string, code: string, into = cluster): Promise<void> {
     expect(code, `the save changes ${file}`).not.toBe(read(file))
-    cluster.save(file, code)
-    await cluster.says(/runs? your new code/)
+    into.save(file, code)
+    await into.says(/runs? your new code/)
   }
 
   async function follow(sections: readonly Section[]): Promise<void> {
@@ -99,19 +100,25 @@ export async function createBuilder(lab: Lab, runtime: Runtime) {
     const { harm, cure } = CORE_PROMISES[id]!.firstTask!
     const part = lab.core.firstTask!.part
     const { file } = tasksOf(repositoryRoot, lab).find(({ symbol }) => symbol === part)!
-    await start()
+    const harmed = beginsInBook ? book : cluster
+    if (beginsInBook) {
+      const [empty, startBook] = firstTask(1)[0]!.split('\n')
+      await terminal.type([empty!])
+      await book.start(...flagsOf(startBook!))
+    } else await start()
 
     const imports = firstTask(2, /^ts$/)
     const draft = imports.pop()!
     const stubCall = new RegExp(`throw new NotImplemented\\(\\s*'[\\d.]+',\\s*'${part}',[^)]*\\)`)
-    await load(file, [...imports, rightCode(file).replace(stubCall, () => draft)].join('\n'))
-    await cluster.says(new RegExp(`Fault in ${part}`))
+    await load(file, [...imports, rightCode(file).replace(stubCall, () => draft)].join('\n'), harmed)
+    await harmed.says(new RegExp(`Fault in ${part}`))
     await terminal.type(firstTask(3), harm)
 
     written.add(part)
-    await load(file, rightCode(file))
-    await cluster.says(/Your first task is done/)
+    await load(file, rightCode(file), harmed)
+    await harmed.says(/Your first task is done/)
     await terminal.type(firstTask(5), cure)
+    if (beginsInBook) await start()
   }
 
   async function writeStep(id: string): Promise<void> {

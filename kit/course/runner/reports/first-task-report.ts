@@ -13,6 +13,7 @@ import { testFilesRow } from './test-rows.ts'
 import type { Clusters } from './what-next.ts'
 
 const COMMAND_WIDTH = 31
+const BOOK_ROW: Row = ['See it run', 'only in the cluster "book", as point 1 of the guide says']
 
 /** What a newcomer sees: one thing to do, in the place of all that there is to write. */
 export function firstTaskBlocks(
@@ -28,7 +29,7 @@ export function firstTaskBlocks(
   const rows: Row[] = [
     ['Write', [paint.strong(part.symbol), placeOf(part, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'read this first', paint),
-    ...clusterRows(lab, clusters, paint),
+    ...(task.draftDeletesPods ? [BOOK_ROW] : clusterRows(lab, clusters, paint)),
     watching ? ['Test it', 'Save the file, and the tests run.'] : watch,
     testFilesRow(outcome, paint),
     ['If stuck', watching ? 'Press h for a hint.' : [paint.link(`npm run hint ${step.id}`)]],
@@ -75,7 +76,7 @@ export function onwardRows(
   return [
     ['The cure', [cureOf(lab, step, paint)]],
     commandRow('Guide', `npm run guide ${step.id}`, 'explains the whole step', paint),
-    ...clusterRows(lab, clusters, paint),
+    ...(lab.core.firstTask?.draftDeletesPods ? [] : clusterRows(lab, clusters, paint)),
     ...otherTask.map(({ number }) => commandRow('Or', `npm run lab ${number}`, "the next lab's first task", paint)),
   ]
 }

@@ -50,7 +50,8 @@ describe.each(labs)('lab $number', (lab) => {
     expect(ending().filter((line) => line.length > 78 && !line.includes('`'))).toEqual([])
   })
 
-  it.runIf(nextLab)('asks for a restart at the end of its core only if the cluster lacks the next lab', () => {
+  const sharesCluster = nextLab && !nextLab.core.firstTask?.draftDeletesPods
+  it.runIf(sharesCluster)('asks for a restart at the end of its core only if the cluster lacks the next lab', () => {
     const commands = (cluster: RunningCluster) =>
       ending(cluster)
         .join('\n')
@@ -90,14 +91,14 @@ it('offers to start a stopped cluster with the flags that it had', () => {
   const directory = clusterDirectory('default', root)
   createDirectories(directory)
   recordTypedStart(directory, { flags: ['--encryption-provider-config keys.yaml', '--detach'], hasSudo: false })
-  const after = { nextLab: labs[3], labs, cluster: undefined, start: startCommands(root), experiment: undefined }
+  const after = { nextLab: labs[4], labs, cluster: undefined, start: startCommands(root), experiment: undefined }
   expect(
     endOfCore(labs[2]!, after, paint, 76)
       .join('\n')
       .match(/npm start.*yaml/g),
   ).toEqual([
     'npm start -- --mine 3 --watch --encryption-provider-config keys.yaml',
-    'npm start -- --mine 3,4 --watch --encryption-provider-config keys.yaml',
+    'npm start -- --mine 3,5 --watch --encryption-provider-config keys.yaml',
   ])
 })
 

@@ -75,7 +75,7 @@ export function endOfCore(
     rows.push(...wrap(lab.core.edit, width - 8).map((line, index) => row(index === 0 ? 'Try it' : '', line)))
   if (nextLab) rows.push(offer('Next', `npm run lab ${nextLab.number}`, nextLab.title))
   else rows.push(offer('Next', FINALE_OF_LABS, FINALE_TEXT))
-  if (nextLab && !isWatching(cluster, nextLab)) {
+  if (nextLab && !nextLab.core.firstTask?.draftDeletesPods && !isWatching(cluster, nextLab)) {
     const both = [lab.number, nextLab.number]
     const command = cluster?.startWith(both) ?? start.watching(both)
     const stop = cluster ? ` ${stopFirst(cluster)}` : ''
