@@ -23,12 +23,10 @@ import { frontPuzzle } from '../home/front-puzzle.ts'
 import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
 import { withPuzzle } from '../puzzle/chapter-puzzle.ts'
-import { puzzleScripts, switchPuzzleScripts } from '../puzzle/puzzle-scripts.ts'
 import { hasPuzzles, readPuzzles } from '../puzzle/read-puzzles.ts'
 import { readTrail, type Trail } from '../puzzle/trail.ts'
 import { trailPages, trailSections } from '../puzzle/trail-pages.ts'
 import { switchesScripts } from '../switches/switches-scripts.ts'
-import { editorFiles } from './editor-files.ts'
 import { lazyLab } from './lab-content.ts'
 import { licencesText } from './licences.ts'
 import { BASIC_STYLES, readStyles } from './site-styles.ts'
@@ -93,14 +91,18 @@ export function siteRecipes(root: string, mainScript: URL): RecipeGroup[] {
     ['site.js', () => bundlePage(mainScript)],
     ['search.js', () => searchScript(book, pages, trail)],
     ...switchesScripts(root),
-    ...puzzleScripts(root, puzzles),
-    ...switchPuzzleScripts(trail),
   ])
-  return [
-    () => forReaders,
-    lazy(() => editorFiles(root, labs, chapters, sources())),
-    lazy(() => new Map(labs.flatMap(({ content }) => solutionPages(root, content(), book)).map(recipeOf))),
-  ]
+  const forRunningCode = lazy(async () => {
+    // These modules bring the compilers and the whole simulation, for which the first page should not wait.
+    const { editorFiles } = await import('./editor-files.ts')
+    const { puzzleScripts, switchPuzzleScripts } = await import('../puzzle/puzzle-scripts.ts')
+    const ofEditor = await editorFiles(root, labs, chapters, sources())
+    return new Map([...ofEditor, ...puzzleScripts(root, puzzles), ...switchPuzzleScripts(trail)])
+  })
+  const ofSolution = lazy(
+    () => new Map(labs.flatMap(({ content }) => solutionPages(root, content(), book)).map(recipeOf)),
+  )
+  return [() => forReaders, forRunningCode, ofSolution]
 }
 
 /** In a deeper path, the page could not load a script or styles by their names. */

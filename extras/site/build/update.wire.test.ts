@@ -1,5 +1,5 @@
 /**
- * A hosted site is replaced by a newer one, while a browser has progress and an offline copy of the old one.
+ * A site is replaced by a newer one, while a browser has progress and an offline copy of the old one.
  *
  * @module-tag slow
  * @module-tag browser
@@ -9,6 +9,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { openBrowser } from '#testing/open-browser.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -16,11 +17,12 @@ import { builtSite, withOfflinePages } from '../tests/built-site.ts'
 import { editorIn } from '../tests/editor-in-browser.ts'
 import { serveSite } from './serve-site.ts'
 import { serviceWorker } from './site-files.ts'
+import { siteOnRequest } from './site-on-request.ts'
 
 const PAGES = ['map.html', 'lesson-scheduler-1.html']
 
 describeWith(['chromium'], 'an update of the site', () => {
-  it('shows the new pages at once and offline, and keeps the progress', async () => {
+  it('shows the new pages at once and offline, and keeps the progress, also when the kit serves it', async () => {
     const files = withOfflinePages(await builtSite(), PAGES)
     const server = await serveSite(files, 0)
     // Hosts of static files let browsers keep them for a while.
@@ -63,6 +65,19 @@ describeWith(['chromium'], 'an update of the site', () => {
     expect(await text('h1')).toBe('The new map')
     await page.goto(`${address}/lesson-scheduler-1.html`)
     await waitForText('#verdict', 'Passed.')
+
+    // The site of `npm run guide -- --serve` at the same address removes the copy, and keeps the progress.
+    const served = await serveSite(siteOnRequest(repositoryRoot), Number(new URL(address).port))
+    onTestFinished(() => served.close().closeAllConnections())
+    await page.goto(`${address}/map.html`)
+    await expect
+      .poll(() => page.evaluate('navigator.serviceWorker.getRegistrations().then((all) => all.length)'))
+      .toBe(0)
+    expect(await copies()).toEqual([])
+    await page.reload()
+    expect(await text('h1')).toBe('The map')
+    expect(await text('#lessons .count')).toMatch(/^1 of/)
+    expect(await text('#offline-copy')).toBe('')
     expect(problems).toEqual([])
   })
 })

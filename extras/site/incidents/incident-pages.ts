@@ -1,20 +1,12 @@
-/** The site's part for incidents: a page for each, and the code that the incidents of components show. */
-import { type Bug, CODE_FOLDERS, needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
-import { hasBugs, listCode, readBug, readSolution } from '#incidents/components/read-bug.ts'
+/** The page of each incident. */
+import { needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
+import { hasBugs } from '#incidents/components/read-bug.ts'
 import type { Incident } from '#incidents/incident.ts'
 import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
-import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { screenMarkup } from '../cluster/screen-markup.ts'
 import { lazy } from '../course-data/recipes.ts'
-
-export interface IncidentCode {
-  /** By paths such as `03-scheduler/cache.ts`. */
-  readonly solutions: Readonly<Record<string, string>>
-  /** By the name of the mutant. */
-  readonly bugs: Readonly<Record<string, Bug>>
-}
 
 export interface IncidentPage {
   readonly file: string
@@ -25,8 +17,6 @@ export interface IncidentPage {
   readonly html: () => string
   readonly isScreen: boolean
 }
-
-export const INCIDENT_MODULES = ['extras/site/incidents/scenario.ts', 'extras/incidents/check-hand-in.ts']
 
 const MANIFEST_PANE = '<section id="manifest-pane" class="pane" aria-label="Manifest" style="--share:35"></section>'
 
@@ -41,18 +31,6 @@ export function incidentPages(root: string): IncidentPage[] {
         : `<article><h1>${escapeHtml(title)}</h1><p>${WHY_NO_CODE}</p></article>`
     return { file: `incident-${at + 1}.html`, title, chapter: 'Incidents', incident: incident.id, html, isScreen }
   })
-}
-
-/** An edition has no such code: see `hasBugs`. */
-export function incidentCode(root: string): IncidentCode {
-  const paths = Object.values(CODE_FOLDERS).flatMap((folder) => listCode(root, folder))
-  const mutants = INCIDENTS.filter(needsCode).flatMap((incident) =>
-    incident.causes.map((cause) => scenarioOf(incident, seedFor(incident, cause)).scenario.mutant!),
-  )
-  return {
-    solutions: Object.fromEntries(paths.map((path) => [path, readSolution(root, path)])),
-    bugs: Object.fromEntries(mutants.map((mutant) => [mutant, readBug(root, mutant)])),
-  }
 }
 
 /** Where a guide names the command that starts an incident, the site links its page, and marks it once it is solved. */

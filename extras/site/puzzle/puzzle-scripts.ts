@@ -1,9 +1,10 @@
 /** The scripts that a puzzle loads at its first click: the editor, the Worker's program, and the step's demo. */
 import { bundlePage } from '#loading/bundle-page.ts'
-import { createCollector, packChunk } from '#pages/linker/collect-modules.ts'
+import { compileModule } from '#loading/compile-module.ts'
+import { type Collector, createCollector, type ModuleTexts, packChunk } from '#pages/linker/collect-modules.ts'
 import { lazy, type Recipe, type Recipes } from '../course-data/recipes.ts'
 import { pageCode } from '../workers/page-code.ts'
-import { type PuzzleSource, puzzleModules } from './read-puzzles.ts'
+import type { PuzzleSource } from './read-puzzles.ts'
 import type { Trail } from './trail.ts'
 
 const PROGRAM = ['extras/site/puzzle/run-puzzle.ts', 'kit/pages/linker/node/globals.ts']
@@ -20,6 +21,11 @@ export function puzzleScripts(root: string, sources: readonly PuzzleSource[]): R
     scripts.set(`${name}.js`, async () => packChunk(name, await puzzleModules(source, collector)))
   }
   return scripts
+}
+
+export async function puzzleModules({ puzzle, caller }: PuzzleSource, collector: Collector): Promise<ModuleTexts> {
+  const modules = await collector.modulesOf([puzzle.demo])
+  return modules.set(caller.path, compileModule(caller.text, caller.path))
 }
 
 /** A puzzle with switches has a single script, which includes its recorded runs. */

@@ -1,4 +1,4 @@
-/** Reads the puzzles, and collects the modules that each one needs. An edition lacks their files, and so has none. */
+/** Reads the puzzles. An edition lacks their files, and so has none. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
@@ -7,9 +7,7 @@ import { frontPageOf } from '#course/guides/guide-files.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { dedent } from '#course/stubs/guide-includes.ts'
 import { parseYaml } from '#kit/yaml.ts'
-import { compileModule } from '#loading/compile-module.ts'
 import { applyEdit, type Edit } from '#loading/find-and-replace.ts'
-import type { Collector, ModuleTexts } from '#pages/linker/collect-modules.ts'
 import type { Puzzle, PuzzleFile } from './puzzle.ts'
 
 export interface PuzzleSource extends Pick<PuzzleFile, 'secondDesign' | 'wrong'> {
@@ -50,9 +48,4 @@ export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] 
       return { puzzle, secondDesign, wrong, caller: { path, text: `${IMPORT}\n${before}${call}${after}` } }
     })
   })
-}
-
-export async function puzzleModules({ puzzle, caller }: PuzzleSource, collector: Collector): Promise<ModuleTexts> {
-  const modules = await collector.modulesOf([puzzle.demo])
-  return modules.set(caller.path, compileModule(caller.text, caller.path))
 }
