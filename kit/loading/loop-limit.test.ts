@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { LOOP_LIMIT_MS, type LoopPlace, limitLoops } from './loop-limit.ts'
+import { LOOP_LIMIT_MS, type LoopPlace, limitLoops, noteStandstill } from './loop-limit.ts'
 
 const PLACE: LoopPlace = { file: 'a.ts', line: 3, column: 1, symbol: 'f' }
 
@@ -44,6 +44,13 @@ it('lets a loop wait in simulated time while other code computes, but not for ev
   run(50_000, 1)
   expect(found).toEqual([])
   expect(() => run(200_000, 1)).toThrow('does not end')
+})
+
+it('ends a loop with `await` at the limit if simulated time stands still, but not a later loop', () => {
+  const { run } = startLoop(true)
+  noteStandstill()
+  expect(() => run(2 * LOOP_LIMIT_MS, 1)).toThrow('does not end')
+  expect(() => startLoop(true).run(2 * LOOP_LIMIT_MS, 1)).not.toThrow()
 })
 
 it('never ends a loop that lets timers fire', async () => {

@@ -30,6 +30,18 @@ const MIN_WAITING_ROUNDS = 200_000
  */
 export type StartLoop = (place: LoopPlace | undefined, waits: boolean) => () => void
 
+/** It is global, because the tests may have loaded this module anew. */
+const shared = globalThis as { standstills?: number }
+
+/**
+ * A scene calls this if the code goes on and on while simulated time stands still. The loops that run by then do not
+ * wait in simulated time, so they need not make many rounds first. That could take minutes, because each `sleep` that
+ * nobody awaits makes the next one slower.
+ */
+export function noteStandstill(): void {
+  shared.standstills = (shared.standstills ?? 0) + 1
+}
+
 /** @param onEndless is called once. From then on, every loop throws, also one that has caught the error of another */
 export function limitLoops(onEndless: (place: LoopPlace) => void, now = performance.now.bind(performance)): StartLoop {
   let hasFound = false
@@ -38,6 +50,7 @@ export function limitLoops(onEndless: (place: LoopPlace) => void, now = performa
     let rounds = 0
     let usedMs = 0
     let lastMs = 0
+    const earlierStandstills = shared.standstills
     return () => {
       if (hasFound) throw new Error('A loop does not end.')
       if (++rounds < UNTIMED_ROUNDS) return
@@ -46,7 +59,8 @@ export function limitLoops(onEndless: (place: LoopPlace) => void, now = performa
       if (rounds > UNTIMED_ROUNDS) usedMs += Math.min(nowMs - lastMs, MAX_ROUND_MS)
       else if (waits) setTimeout(startAgain)
       lastMs = nowMs
-      if (usedMs < LOOP_LIMIT_MS || (waits && rounds < MIN_WAITING_ROUNDS)) return
+      const mayBeWaiting = waits && rounds < MIN_WAITING_ROUNDS && shared.standstills === earlierStandstills
+      if (usedMs < LOOP_LIMIT_MS || mayBeWaiting) return
       if (place) {
         hasFound = true
         onEndless(place)

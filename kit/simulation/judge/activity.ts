@@ -2,6 +2,7 @@
  * What the learner's code does in a scene, as far as its seams can tell: when it calls them, what it writes, and what it
  * was last told. If something does not happen, this says what has happened instead.
  */
+import { noteStandstill } from '#loading/loop-limit.ts'
 
 /** The stack of a call that the learner's code has made. It is taken only while a lesson watches, or after the abort. */
 export type Caller = string | undefined
@@ -81,11 +82,9 @@ export class Activity {
         if (isWrite) this.#countWrite(path.slice(1))
         if (++this.#callsAtOnce <= MAX_CALLS_AT_ONCE) return seam(...args)
         this.#observer.report(NEVER_WAITS, this.#observer.caller())
+        if (this.#callsAtOnce > MAX_CALLS_AT_ONCE + MAX_LATER_CALLS) noteStandstill()
         // An error ends most loops. One that catches it has to wait for the answer to its next call.
-        // If it does not wait, each unanswered `pause` leaves a listener, and slows the loop down. The limit of loops,
-        // which counts rounds, would then need minutes to find it.
-        const ignoresAnswers = this.#callsAtOnce > MAX_CALLS_AT_ONCE + MAX_LATER_CALLS
-        if (ignoresAnswers || this.#callsAtOnce % 2 === 1) throw new Error('The scene is over.')
+        if (this.#callsAtOnce % 2 === 1) throw new Error('The scene is over.')
         return new Promise(() => {})
       }
     }

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { type Clock, pause } from '#kit/contracts/clock.ts'
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { limitLoops } from '#loading/loop-limit.ts'
 import { EventLoop } from '../event-loop.ts'
 import { Process } from '../process.ts'
 import { Judge } from './judge.ts'
@@ -95,17 +96,23 @@ it('ends a loop that never waits, also if it catches every error', async () => {
   expect(failure?.message).toContain('Is there a loop that never waits?')
 })
 
-it('refuses every call of a loop that does not wait for its answers, so that nothing piles up', async () => {
-  let unanswered = 0
-  function spin({ setTimer }: { setTimer(): Promise<void> | undefined }): void {
-    for (let round = 0; round < 25_000; round++) {
+it('tells the limit of loops about a loop that ignores the answers to its calls', async () => {
+  let rounds = 0
+  function spin({ setTimer }: { setTimer(): void }): void {
+    // Each round seems to take a millisecond.
+    const countRound = limitLoops(
+      () => {},
+      () => rounds,
+    )({ file: 'a.ts', line: 1, column: 1, symbol: 'spin' }, true)
+    for (; ; rounds++) {
+      countRound()
       try {
-        if (setTimer()) unanswered++
+        setTimer()
       } catch {}
     }
   }
-  await failureOf(async (judge) => judge.start(spin, { setTimer: () => undefined }))
-  expect(unanswered).toBe(500)
+  await failureOf(async (judge) => judge.start(spin, { setTimer() {} }))
+  expect(rounds).toBeLessThan(25_000)
 })
 
 it('says so if the code has done nothing for a whole wait', async () => {
