@@ -12,7 +12,8 @@ import { pathToFileURL } from 'node:url'
 const START = join('kit', 'workshop', 'cli', 'start.mjs')
 
 const own = process.argv[2] === 'new' ? undefined : kitAbove(process.cwd())
-await import(own === undefined ? './start.mjs' : pathToFileURL(own).href)
+// Without `await`, for the same reason as in `start.mjs`.
+import(own === undefined ? './start.mjs' : pathToFileURL(own).href)
 
 /**
  * @param {string} folder

@@ -60,7 +60,7 @@ const ROOT_FILES = [
   'docs/architecture.md',
   'docs/glossary.md',
 ]
-/** `checker` and the like would need the solutions, the others test the kit itself. `start.mjs` says so. */
+/** `checker` and the like would need the solutions, the others test the kit itself. `run-command.mjs` says so. */
 const COMMANDS_LEFT_OUT = ['checker', 'edition', 'new', 'solution', ...FOR_MAINTAINERS]
 /** Such a command's file, and the folder of the same name beside it. */
 const CODE_OF_COMMANDS = COMMANDS.filter(({ name }) => COMMANDS_LEFT_OUT.includes(name)).flatMap(({ file }) => [

@@ -1,4 +1,4 @@
-/** The list of all commands, and the help of one. Plain JavaScript, because start.mjs needs it. */
+/** The list of all commands, and the help of one. Plain JavaScript, because run-command.mjs needs it. */
 import { readFileSync } from 'node:fs'
 import { WAYS_IN } from '#loading/ways-in.mjs'
 import { COMMANDS } from './command-list.mjs'

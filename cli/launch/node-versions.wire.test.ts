@@ -1,6 +1,5 @@
 /**
- * The kit on the Node that runs the tests, and on the oldest one that its last release accepted. npm installs that one
- * in a folder of its own.
+ * The kit on the Node that runs the tests, and on older ones, which npm installs in folders of their own.
  *
  * @module-tag slow
  * @module-tag network
@@ -38,26 +37,33 @@ describe('this Node', () => {
   })
 })
 
-describe('Node 20', () => {
+const COMMAND = ['a command', ['cli/start.mjs', 'lab', '3']] as const
+const UPDATES = [
+  ['the update of a clone', ['--import', 'tsx', 'cli/update/main.ts', 'no-clone', 'no-commit']],
+  ['the update of an edition', ['--import', 'tsx', 'kit/workshop/update/take-edition.ts', 'no-edition']],
+] as const
+
+describe.each([
+  // The oldest one on which a release runs its update.
+  { version: 20, starts: [COMMAND, ...UPDATES] },
+  // Ubuntu 22.04 has this one.
+  { version: 12, starts: [COMMAND, ['the installed package', ['cli/bin.mjs', 'lab', '3']] as const] },
+])('Node $version', ({ version, starts }) => {
   /** The program alone; the package `node` would fetch it with a script, which npm may not run. */
   const program = `node-${process.platform}-${process.arch}`
   let folder: string
 
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'node-20-'))
-    const { status, stderr } = runNpm(folder, ['install', '--prefer-offline', `${program}@20`])
+    folder = mkdtempSync(join(tmpdir(), `node-${version}-`))
+    const { status, stderr } = runNpm(folder, ['install', '--prefer-offline', `${program}@${version}`])
     expect(status, stderr).toBe(0)
   })
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-  it.each([
-    ['a command', ['cli/start.mjs', 'lab', '3']],
-    ['the update of a clone', ['--import', 'tsx', 'cli/update/main.ts', 'no-clone', 'no-commit']],
-    ['the update of an edition', ['--import', 'tsx', 'kit/workshop/update/take-edition.ts', 'no-edition']],
-  ])('is refused by %s, with the version that it needs', async (_, args) => {
+  it.each(starts)('is refused by %s, with the version that it needs', async (_, args) => {
     await expect(run(join(folder, 'node_modules', program, 'bin/node'), args, { cwd: root })).rejects.toMatchObject({
       code: 1,
-      stderr: expect.stringContaining(`needs Node.js ${OLDEST_NODE} or newer, and this is 20.`),
+      stderr: expect.stringContaining(`needs Node.js ${OLDEST_NODE} or newer, and this is ${version}.`),
     })
   })
 })

@@ -2,7 +2,7 @@
  * The engine that the `docker` command uses is the one that the kit uses: DOCKER_HOST before DOCKER_CONTEXT, before `docker context use`.
  *
  * Everything below this process finds the engine in DOCKER_HOST, so the context's address goes there.
- * Source: https://docs.docker.com/engine/manage-contexts/. Plain JavaScript, because start.mjs needs it.
+ * Source: https://docs.docker.com/engine/manage-contexts/. Plain JavaScript, because run-command.mjs needs it.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'

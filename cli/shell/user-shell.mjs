@@ -1,4 +1,4 @@
-/** Commands for the user to type, in the form that their shell takes. Plain JavaScript, because start.mjs needs it. */
+/** Commands for the user to type, in the form that their shell takes. Plain JavaScript, because run-command.mjs needs it. */
 
 const PLAIN_WORD = /^[\w./:@,-]+$/
 

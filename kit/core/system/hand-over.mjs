@@ -1,6 +1,6 @@
 /**
  * Gives files that the kit has made under `sudo` to the user behind it, so that their next command works without it.
- * Plain JavaScript, because cli/start.mjs needs it.
+ * Plain JavaScript, because cli/run-command.mjs needs it.
  *
  * Only root's files change hands, and only in a folder that is the user's own. Links are not followed, unless that user
  * swaps one in meanwhile, who has sudo anyway.

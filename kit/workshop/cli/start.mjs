@@ -1,2 +1,2 @@
 // The installed package, and the editor settings and scripts of earlier releases, start commands by this path.
-await import('../../../cli/start.mjs')
+import '../../../cli/start.mjs'
