@@ -4,6 +4,22 @@
  */
 import { join } from 'node:path'
 
+/**
+ * For an engine with a host name, the client uses the deprecated `url.parse`. Node is silent about that inside
+ * `node_modules`, where users can do nothing about it. In a bundle, it would warn of "security implications".
+ */
+const QUIET_URL = `const url = require('node:url')
+const quietly = (call) => (...args) => {
+  const { emitWarning } = process
+  process.emitWarning = () => {}
+  try {
+    return call(...args)
+  } finally {
+    process.emitWarning = emitWarning
+  }
+}
+module.exports = { ...url, parse: quietly(url.parse), resolve: quietly(url.resolve) }`
+
 /** @type {import('esbuild').Plugin} */
 export const smallDockerClient = {
   name: 'small-docker-client',
@@ -18,5 +34,9 @@ export const smallDockerClient = {
     onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
       contents: `module.exports = (...args) => require(${JSON.stringify(path)})(...args)`,
     }))
+    onResolve({ filter: /^url$/ }, ({ path, importer }) =>
+      /node_modules.docker-modem\b/.test(importer) ? { path, namespace: 'quiet' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'quiet' }, () => ({ contents: QUIET_URL }))
   },
 }
