@@ -19,7 +19,7 @@ export async function loadAddOns<Module>(job: Exclude<Job, 'folder'>): Promise<M
 /**
  * A compiled command cannot import TypeScript, so it gets the module compiled, too.
  *
- * @param path from the repository's root. The bundle is named after the file, so each such file needs its own name
+ * @param path from the repository's root
  */
 export async function loadModule<Module>(path: string): Promise<Module> {
   const source = join(repositoryRoot, path)

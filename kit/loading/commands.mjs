@@ -1,7 +1,10 @@
-/** Bundles a command into JavaScript, which Node loads several times as fast as its TypeScript. */
+/**
+ * Bundles a command into a few files of JavaScript. Node could run its sources, but Windows is slow to open hundreds of
+ * files: docs/benchmarks.md has the figures.
+ */
 
 import { readdirSync, rmSync, statSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { replaceFile } from '#kit/system/files.mjs'
 import { isScreen } from '#kit/system/screen.mjs'
 import { bundle, REQUIRE } from './bundle.mjs'
@@ -29,7 +32,8 @@ const NOT_WRITABLE = ['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'ENOSPC']
  * @param {string} source the command's own file
  */
 export async function compileCommand(root, source) {
-  const folder = join(root, '.lab', 'commands')
+  // Each bundle has the path of its source, because files in different folders may have the same name.
+  const folder = join(root, '.lab', 'commands', dirname(relative(root, source)))
   const name = basename(source, '.ts')
   try {
     await ensureCurrent({ record: join(folder, `${name}.json`), root }, () => compile(root, source, folder))
@@ -46,6 +50,7 @@ export async function compileCommand(root, source) {
 
 /** @param {string} root @param {string} source @param {string} folder */
 async function compile(root, source, folder) {
+  const parts = `${basename(source, '.ts')}.parts`
   // A running command may have left its progress in this line.
   if (isScreen(process.stderr)) process.stderr.write('\r\u001b[KCompiling this command …')
   const { files, sources } = await bundle({
@@ -56,7 +61,7 @@ async function compile(root, source, folder) {
     outExtension: { '.js': '.mjs' },
     // What a command imports only in some cases.
     splitting: true,
-    chunkNames: `${basename(source, '.ts')}/[name]-[hash]`,
+    chunkNames: `${parts}/[name]-[hash]`,
     define: { 'process.env.IS_COMPILED_COMMAND': '"true"' },
     banner: { js: REQUIRE },
     // All components' code, for a cluster in one process. Debuggers want its sources, so it is not compiled.
@@ -67,7 +72,7 @@ async function compile(root, source, folder) {
   // The entry is the first. It must not be there before its parts.
   for (const { path, contents } of files.toReversed()) replaceFile(path, contents)
   const writtenMs = statSync(folder).mtimeMs
-  if (files.length > 1) removeOldParts(join(folder, basename(source, '.ts')), writtenMs)
+  if (files.length > 1) removeOldParts(join(folder, parts), writtenMs)
   return sources
 }
 

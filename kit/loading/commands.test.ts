@@ -26,9 +26,19 @@ const run = async (folder: string) => {
 
 it('A compiled command finds the files beside its sources, and follows every change of them', async () => {
   expect(await run(root)).toBe(`Ada in ${join(root, 'cli')}`)
-  expect(await compileCommand(root, join(root, 'cli', 'greet.ts'))).toBe(join(root, '.lab', 'commands', 'greet.mjs'))
+  expect(await compileCommand(root, join(root, 'cli', 'greet.ts'))).toBe(
+    join(root, '.lab', 'commands', 'cli', 'greet.mjs'),
+  )
   writeFiles(root, { 'name.ts': "export const name: string = 'Barbara'" })
   expect(await run(root)).toBe(`Barbara in ${join(root, 'cli')}`)
+})
+
+it('Files with the same name in different folders each get their own bundle', async () => {
+  writeFiles(root, { 'quiz/cli/greet.ts': "console.log('A quiz')" })
+  await run(root)
+  const quiz = await compileCommand(root, join(root, 'quiz', 'cli', 'greet.ts'))
+  expect(execFileSync(process.execPath, [quiz!], { encoding: 'utf8' }).trim()).toBe('A quiz')
+  expect(await run(root)).toMatch(/^Ada in /)
 })
 
 it('A command is compiled once, also in a folder with an umlaut', async () => {

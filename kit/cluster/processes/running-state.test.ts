@@ -96,7 +96,7 @@ it('the id of a supervisor in another container is never signalled, even if its 
 })
 
 it('the supervisor of another cluster is not taken for one that has crashed', async () => {
-  const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
+  const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/cli/up.mjs')])
   const startedAt = '2020-01-01T00:00:00.000Z'
   for (const supervisorPid of [supervisor.pid, process.pid]) {
     writeJsonFile(directory.stateFile, { supervisorPid, startedAt, components: {} })
