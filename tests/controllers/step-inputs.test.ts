@@ -66,6 +66,16 @@ describe('a Deployment', () => {
     ])
   })
 
+  it('that was scaled down in a rollout waits until the new ReplicaSet no longer counts the pods that it deletes', () => {
+    const sizesWith = (status: NonNullable<ReplicaSet['status']>) =>
+      written(web, [owned('old', 2, 2), { ...owned('new', 2, 2), status }]).map(
+        ({ metadata, spec }) => `${metadata!.name} ${spec!.replicas}`,
+      )
+    // The rollout would let the new one grow to 3, and then count on a third available pod that is gone.
+    expect(sizesWith({ replicas: 5, availableReplicas: 4 })).not.toContain('new 3')
+    expect(sizesWith({ replicas: 2, availableReplicas: 2 })).toContain('new 3')
+  })
+
   it('gives an adopted ReplicaSet a former total before it is scaled', () => {
     const sizes = { 'deployment.kubernetes.io/desired-replicas': '3', [MAX_REPLICAS]: '4' }
     written(web, [owned('adopted', 3, 3), owned('new', 1, 0, sizes)])

@@ -82,7 +82,16 @@ function nextStep(rollout: Rollout, pods: readonly Stored<Pod>[]): RolloutStep {
   if (isScaled(rollout)) return scalingStep(withFormerTotals(rollout))
   if (spec?.paused) return isScaledFromZero(rollout, pods) ? scalingStep(rollout) : NOTHING
   if (spec?.strategy?.type === 'Recreate') return recreateStep(withOldOnesObserved(rollout), pods)
-  return rollingUpdateStep(rollout)
+  return isShrinking(rollout.newReplicaSet) ? NOTHING : rollingUpdateStep(rollout)
+}
+
+/**
+ * After the user has scaled down, the status of the new ReplicaSet still counts pods that it is deleting. If it grew
+ * again now, those pods would look like available ones that it keeps, and old pods would be stopped in their place. So
+ * the rollout waits for the next status. `observedGeneration` cannot tell, because it is written before the pods go.
+ */
+function isShrinking(replicaSet: Stored<ReplicaSet> | undefined): boolean {
+  return replicaSet !== undefined && (replicaSet.status?.replicas ?? 0) > replicasOf(replicaSet)
 }
 
 /** `proportionalSizes` needs the annotation `max-replicas`. An adopted ReplicaSet does not have it, so it is added here. */
