@@ -17,6 +17,7 @@ import { usage } from '#apiserver/given/extensions/usage/extension.ts'
 import { createRequestHandler } from '#apiserver/given/handle-request.ts'
 import { negotiate, represent } from '#apiserver/given/http/negotiation.ts'
 import { withKindsOf } from '#apiserver/given/kinds/registry.ts'
+import { noNetworkPolicies } from '#apiserver/given/no-network-policies.ts'
 import { startCompactor } from '#apiserver/given/storage/compactor.ts'
 import type { Identity } from '#cluster/components/component-list.ts'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
@@ -62,6 +63,7 @@ export interface ApiServerOptions {
   readonly askWebhook: ClusterView['askWebhook']
   /** Whether a component of this program runs, for `kubectl get componentstatuses`. */
   readonly isRunning?: (program: string) => boolean
+  readonly refusesNetworkPolicies?: boolean | undefined
 }
 
 const PORT = 6443
@@ -87,6 +89,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   const { clock, log } = process
   const store = connectionOf(options)
   const extensions = [...EXTENSIONS, usage(async ({ address }) => reach(address).metrics())]
+  if (options.refusesNetworkPolicies) extensions.push(noNetworkPolicies)
   const accountTokens = { issuer: TOKEN_ISSUER, signingKey: UNSIGNED_TOKENS }
   const context = createContext(store, {
     clock,

@@ -241,7 +241,16 @@ export class ClusterWiring {
     const { watchHistory } = this.#options
     const isRunning = (program: string) =>
       this.components.some(({ status }) => status.program === program && status.state === 'running')
-    const server = await startApiServer({ ...options, askWebhook, watchHistory, isRunning, store: wrapStore(store) })
+    const proxy = this.#options.components?.['kube-proxy']
+    const refusesNetworkPolicies = typeof proxy === 'function' && proxy.ignoresNetworkPolicies
+    const server = await startApiServer({
+      ...options,
+      askWebhook,
+      watchHistory,
+      isRunning,
+      refusesNetworkPolicies,
+      store: wrapStore(store),
+    })
     if (process.state !== 'down') this.server = server
   }
 

@@ -35,7 +35,11 @@ export interface ComponentContext extends Context {
 }
 
 /** Called for each start. Nothing is called to stop a component: it is simply not woken again. */
-export type StartComponent = (context: ComponentContext) => unknown
+export interface StartComponent {
+  (context: ComponentContext): unknown
+  /** If this is true of the proxy, the API server refuses NetworkPolicies. */
+  readonly ignoresNetworkPolicies?: boolean
+}
 
 const KUBELET_PORT = 10_250
 

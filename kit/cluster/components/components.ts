@@ -132,7 +132,7 @@ function plan(options: ComponentOptions, { name, program, node }: ListedComponen
         '--local-volume-dir',
         directory.volumes,
         ...(options.keepsVolumeFolders ? ['--keep-volume-folders=true'] : []),
-        ...(options.small?.includes(4) && !isAllSmall(options.small) ? ['--with-big=true'] : []),
+        ...(isAmongBig(options, 4) ? ['--with-big=true'] : []),
       ])
     case 'cloud-controller-manager':
       return clientOfApiServer(options, program, [...LEADER_ELECT, ...(options.cloud ? dockerAsCloud(options) : [])])
@@ -256,6 +256,7 @@ function apiServer(options: ComponentOptions): Component {
       isDual(options) ? `${SERVICE_CIDR},${SERVICE_CIDR_V6}` : SERVICE_CIDR,
       '--unserved-resources',
       UNSERVED_RESOURCES.join(','),
+      ...(isAmongBig(options, 6) ? ['--refuse-network-policies=true'] : []),
       '--service-account-issuer',
       TOKEN_ISSUER,
       '--service-account-signing-key-file',
@@ -293,6 +294,11 @@ function clusterDns(options: ComponentOptions): Component {
   const { network, dnsPort } = options.layout
   const listen = ['--address', network.gateway, '--port', String(dnsPort), '--cluster-domain', CLUSTER_DOMAIN]
   return clientOfApiServer(options, 'cluster-dns', listen)
+}
+
+/** Whether this lab's component is the small one, in the big cluster. */
+function isAmongBig({ small }: ComponentOptions, lab: number): boolean {
+  return !isAllSmall(small) && (small?.includes(lab) ?? false)
 }
 
 function isDual({ ipFamily }: ComponentOptions): boolean {
@@ -357,6 +363,7 @@ function kubelet(options: ComponentOptions, node: NodeLayout): Component {
       directory.volumes,
       '--pod-manifest-path',
       join(directory.kubeletFolder(node.name), 'manifests'),
+      ...(isAmongBig(options, 5) ? ['--with-big=true'] : []),
       ...(evictionHard ? ['--eviction-hard', evictionHard] : []),
       ...(options.watch && runtime !== 'fake' ? ['--max-pods', String(MAX_PODS_UNDER_WATCH)] : []),
     ],

@@ -26,6 +26,10 @@ export const start: StartProgram = async (argv) => {
     'pod-cidr <cidr>': ["CIDR of this node's pods", REQUIRED],
     'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
     'max-pods <count>': ['number of pods that the node has room for', String(MAX_PODS)],
+    'with-big <true|false>': [
+      'among the big components: hold back each pod with a field that it would ignore',
+      'false',
+    ],
     'cluster-name <name>': ['label of the containers and networks of this cluster', 'default'],
     'network <name>': ["the cluster's Docker network", 'bm-default'],
     'address <ip>': ['address on which to serve the logs of pods', '127.0.0.1'],
@@ -86,7 +90,8 @@ export const start: StartProgram = async (argv) => {
     // ports.
     const client = isFake ? withKubeletPort(context.client, port) : context.client
     const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri) }
-    return kubeletInCluster(runKubelet, { ...context, client }, { ...host, remembersRuns: true })
+    const isAmongBig = flags.withBig === 'true'
+    return kubeletInCluster(runKubelet, { ...context, client }, { ...host, remembersRuns: true, isAmongBig })
   })
 }
 

@@ -78,6 +78,11 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
       'docs/compatibility.md.',
   ],
   [
+    /stored NetworkPolicies would not be enforced: (.+)/,
+    () => 'The cluster has NetworkPolicies, which the small proxy does not enforce. Its pods would not be isolated.',
+    howToDeletePolicies,
+  ],
+  [
     /has been part of this cluster before, and its data directory is empty/,
     (who) => `${who} has lost its data, so etcd runs without this member.`,
     'Put its folder back, or replace the member: see "Replacing a member of etcd" in docs/cluster.md.',
@@ -124,6 +129,17 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
     'Close other programs, or start a smaller cluster, as in: npm start -- --nodes 1',
   ],
 ]
+
+/** @param policies each as NAMESPACE/NAME, with spaces between them */
+function howToDeletePolicies(policies: string): string {
+  const commands = policies.split(' ').map((policy) => {
+    const [namespace, name] = policy.split('/')
+    return `    kubectl delete networkpolicy ${name} -n ${namespace}`
+  })
+  return ['Choose another --name. Or start this cluster without lab 6 in --small, and delete them:', ...commands].join(
+    '\n',
+  )
+}
 
 /** @param who met the error: "kube-apiserver" */
 export function explainError(message: string, who: string): Diagnosis | undefined {

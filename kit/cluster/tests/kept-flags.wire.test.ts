@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, it, vi } from 'vitest'
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
@@ -84,4 +84,19 @@ it('a cluster keeps its encryption, and refuses starts that conflict with its da
   const stored = listFiles(log).map((path) => readFileSync(join(log, path), 'latin1'))
   expect(stored.join()).toContain('/registry/secrets/default/second')
   expect(stored.join().includes(btoa('the password second'))).toBe(false)
+})
+
+it('refuses the small proxy while a NetworkPolicy is stored, and says how to delete it', {
+  timeout: 600_000,
+}, async () => {
+  const start = [...START, '--name', 'policies', '--etcd-members', '1']
+  const stop = () => type(0, 'cluster', 'down', '--name', 'policies')
+  onTestFinished(async () => void (await stop()))
+  await type(0, ...start)
+  const client = createApiClient(loadKubeconfig(clusterDirectory('policies', folder.path).kubeconfig))
+  const policy = { metadata: { name: 'deny', namespace: 'default' }, spec: { podSelector: {} } }
+  await client.create(resources.networkPolicies, policy)
+  client.close()
+  await stop()
+  expect(await type(1, ...start, '--small', '6')).toContain('kubectl delete networkpolicy deny -n default')
 })

@@ -3,6 +3,7 @@
  *
  * A pod can do without some of them. Without the others, it would lack its data, its settings or its isolation, or it
  * would run in a forbidden place. The small API server refuses those. The big one accepts them, so there the pod waits.
+ * In the big cluster, it also waits for all other fields that the small kubelet would ignore.
  */
 import type { Container, Pod, PodSpec } from './objects.ts'
 
@@ -33,6 +34,10 @@ const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 const NEEDS_BIG_KUBELET =
   /\.(volumes|volumeMounts|initContainers|envFrom|valueFrom|securityContext|runtimeClassName|hostUsers|hostNetwork)$/
 const NEEDS_BIG_SCHEDULER = /\.(schedulingGates|required\w+|whenUnsatisfiable)$/
+/** Other components obey these fields, and limits get an Event. So the small kubelet holds back no pod for them. */
+const NOT_FOR_KUBELET =
+  /^spec\.(affinity|topologySpreadConstraints|priorityClassName|schedulingGates|overhead|resourceClaims|subdomain)\b|\.limits$/
+const DEFAULT_TERMINATION_PATH = '/dev/termination-log'
 /** Admission gives each pod a volume with the token of its service account, whether the pod uses it or not. */
 const TOKEN_VOLUME = 'kube-api-access-'
 
@@ -44,6 +49,30 @@ export function isNeeded(field: string): boolean {
 /** The first field for which this pod needs the big kubelet, such as `spec.volumes`. */
 export function needOfBigKubelet(pod: Pod): string | undefined {
   return ignoredFieldsOf(withoutToken(pod.spec), 'spec').find((field) => NEEDS_BIG_KUBELET.test(field))
+}
+
+/** All fields that the pod's author has set, that only a kubelet obeys, and that the small one ignores, except limits. */
+export function ignoredByKubelet({ metadata, spec }: Pod): string[] {
+  // The controller of a StatefulSet sets `hostname` to the pod's name, which is the default.
+  const hostname = spec?.hostname === metadata?.name ? undefined : spec?.hostname
+  const shared = ignoredFieldsOf(withoutToken(spec && { ...spec, hostname }), 'spec')
+  const ofPod = [
+    ...setAmong(spec, ['setHostnameAsFQDN', 'automountServiceAccountToken']),
+    ...((spec?.dnsPolicy ?? 'ClusterFirst') === 'ClusterFirst' ? [] : ['dnsPolicy']),
+  ]
+  const ofContainers = (spec?.containers ?? []).flatMap((container, at) => {
+    const { terminationMessagePath = DEFAULT_TERMINATION_PATH, terminationMessagePolicy = 'File' } = container
+    const fields = [
+      ...setAmong(container, ['stdin', 'tty']),
+      ...(terminationMessagePath === DEFAULT_TERMINATION_PATH ? [] : ['terminationMessagePath']),
+      ...(terminationMessagePolicy === 'File' ? [] : ['terminationMessagePolicy']),
+    ]
+    return fields.map((field) => `containers[${at}].${field}`)
+  })
+  return [
+    ...shared.filter((field) => !NOT_FOR_KUBELET.test(field)),
+    ...[...ofPod, ...ofContainers].map((field) => `spec.${field}`),
+  ]
 }
 
 /** The first field for which this pod needs the big scheduler. A claim counts, because its volume may be on one node. */

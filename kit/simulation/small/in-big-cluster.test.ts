@@ -66,6 +66,7 @@ const OF_OTHER_ZONE = '{ nodeSelectorTerms: [{ matchExpressions: [{ key: zone, o
 it.for([
   { lab: 5, field: 'spec.volumes', fields: 'volumes: [{ name: notes, emptyDir: {} }]' },
   { lab: 5, field: 'spec.securityContext', fields: 'securityContext: { runAsUser: 1000 }' },
+  { lab: 5, field: 'spec.readinessGates', fields: 'readinessGates: [{ conditionType: example.com/ok }]' },
   { lab: 3, field: 'spec.volumes[0]', fields: 'volumes: [{ name: notes, persistentVolumeClaim: { claimName: a } }]' },
   {
     lab: 3,
@@ -106,4 +107,22 @@ it('lab 3: a pod waits until the taint of the only node is gone', async () => {
   await setTaints([])
   await cluster.run(30_000)
   expect(statusOfPod()?.phase).toBe('Running')
+})
+
+it('lab 5: a pod with limits runs, and gets a warning', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false, components: smallComponents([5]) })
+  await applyManifest(
+    cluster,
+    deploymentWith('web', '').replace('image: web', '$&, resources: { limits: { cpu: 100m } }'),
+  )
+  await cluster.run(30_000)
+  expect(cluster.list<Pod>(resources.pods)[0]!.status?.phase).toBe('Running')
+  const warnings = cluster.list<CoreEvent>(resources.events).filter(({ type }) => type === 'Warning')
+  expect(warnings.map(({ reason }) => reason)).toContain('LimitsNotEnforced')
+})
+
+it('lab 6: a NetworkPolicy is refused', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false, components: smallComponents([6]) })
+  const policy = exampleFiles()['kit/examples/deny-all.yaml']!
+  await expect(applyManifest(cluster, policy)).rejects.toThrow('does not enforce NetworkPolicies')
 })

@@ -4,14 +4,14 @@ import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
 import { CLIENT_PROGRAMS, type StartComponent } from '../programs.ts'
-import { smallPrograms } from './programs.ts'
+import { kubeletProgram, SMALL_CODE, smallPrograms } from './programs.ts'
 
 const SMALL_PROGRAMS = smallPrograms()
 const BY_LAB = {
   3: { 'kube-scheduler': SMALL_PROGRAMS['kube-scheduler'] },
   4: { 'kube-controller-manager': amongBigControllers(runControllers) },
-  5: { kubelet: SMALL_PROGRAMS.kubelet },
-  6: { 'kube-proxy': SMALL_PROGRAMS['kube-proxy'] },
+  5: { kubelet: kubeletProgram(SMALL_CODE.runKubelet, { isAmongBig: true }) },
+  6: { 'kube-proxy': Object.assign(SMALL_PROGRAMS['kube-proxy'], { ignoresNetworkPolicies: true }) },
 } satisfies Record<number, Record<string, StartComponent>>
 
 export function smallComponents(labs: readonly (keyof typeof BY_LAB)[]): Record<string, StartComponent> {

@@ -47,11 +47,11 @@ export function smallPrograms(code: SmallCode = SMALL_CODE) {
   } satisfies Record<string, StartComponent>
 }
 
-export function kubeletProgram(run: typeof runKubelet): StartComponent {
+export function kubeletProgram(run: typeof runKubelet, { isAmongBig = false } = {}): StartComponent {
   return (context) => {
     const { name, nodeIp: ip, podCidr, runtime: cri, host } = context.node!
     const { cpus, memoryBytes } = host.machine({ name, ip, podCidr, kubeletPort: 0, containerRuntimeVersion: '' })
     const allocatable = { cpu: String(cpus), memory: canonicalQuantity(`${memoryBytes / 1024}Ki`), pods: '110' }
-    return kubeletInCluster(run, context, { name, ip, allocatable, podCidr, cri })
+    return kubeletInCluster(run, context, { name, ip, allocatable, podCidr, cri, isAmongBig })
   }
 }

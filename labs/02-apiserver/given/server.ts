@@ -31,6 +31,7 @@ import type { RequestHeaderOptions } from './http/credentials.ts'
 import { startHttpServer } from './http/http-server.ts'
 import type { HttpServer, HttpServerOptions, KubeletClientOptions } from './http/http-server-options.ts'
 import { withKindsOf } from './kinds/registry.ts'
+import { noNetworkPolicies, refuseStoredPolicies } from './no-network-policies.ts'
 import { checkReadable } from './storage/check-readable.ts'
 import { startCompactor } from './storage/compactor.ts'
 import { connectToEtcd } from './storage/connect-to-etcd.ts'
@@ -47,6 +48,8 @@ export interface ApiServerOptions
   readonly tokens?: TokenTable
   /** Resources that nothing in the cluster acts on: "jobs.batch". Writes are answered with a warning. */
   readonly unservedResources?: readonly string[] | undefined
+  /** The cluster's proxy does not enforce them. So the server refuses new ones, and does not start with stored ones. */
+  readonly refusesNetworkPolicies?: boolean
   /** The front proxy whose headers about users are trusted. */
   readonly requestHeader?: RequestHeaderOptions | undefined
   readonly clock?: Clock
@@ -76,6 +79,7 @@ async function allExtensions(options: ApiServerOptions, clock: Clock): Promise<r
     openApi(),
     protobuf,
     usage(kubelet),
+    ...(options.refusesNetworkPolicies ? [noNetworkPolicies] : []),
     ...(options.audit ? [audit(options.audit)] : []),
     ...(options.encryption ? [await encryption(options.encryption, clock, log)] : []),
   ]
@@ -86,6 +90,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<HttpSer
   const extensions = options.extensions ?? (await allExtensions(options, clock))
   const store = await openStore(options.etcd, extensions, clock, log)
   if (options.readablePrefix) await checkReadable(store, options.readablePrefix)
+  if (options.refusesNetworkPolicies) await refuseStoredPolicies(store)
   let setReady = () => {}
   const firstRoles = new Promise<void>((resolve) => {
     setReady = resolve

@@ -20,19 +20,21 @@ export interface Host extends Omit<Machine, 'runtime'> {
   readonly readNodeInfo?: ReadNodeInfo
   /** Shows runs that the runtime has lost. Default: false, because a simulated runtime loses none. */
   readonly remembersRuns?: boolean
+  /** It runs in the big cluster, whose API server does not warn of the fields that it ignores. Default: false. */
+  readonly isAmongBig?: boolean
 }
 
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri, readNodeInfo, remembersRuns }: Host,
+  { name, ip, allocatable, podCidr, cri, readNodeInfo, remembersRuns, isAmongBig = false }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
   let machine: Machine = { name, ip, allocatable: Object.freeze({ ...allocatable }), runtime }
   const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine, readNodeInfo)
   machine = { ...machine, runtime: admittingRuntime(context, machine) }
   if (remembersRuns) machine = { ...machine, runtime: rememberingRuntime(context, machine) }
-  machine = { ...machine, runtime: withFrozenSandboxes(holdingRuntime(context, machine)) }
+  machine = { ...machine, runtime: withFrozenSandboxes(holdingRuntime(context, machine, isAmongBig)) }
   return runComponent(run, { ...context, client }, machine)
 }
 
