@@ -70,7 +70,7 @@ export function typesFor(root: string, folder: string, offered: readonly Lab[]):
   })
   return json({
     extends: '../tsconfig.json',
-    compilerOptions: { paths: Object.fromEntries(paths) },
+    compilerOptions: { lib: [folder === 'labs' ? 'es2025' : 'esnext'], paths: Object.fromEntries(paths) },
     include: folder === 'kit' ? ['.', '../extras'] : ['.'],
     exclude: browserCode(root).map((path) => posix.relative(folder, path)),
   })

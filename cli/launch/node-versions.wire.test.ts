@@ -37,17 +37,20 @@ describe('this Node', () => {
   })
 })
 
-const COMMAND = ['a command', ['cli/start.mjs', 'lab', '3']] as const
-const UPDATES = [
+type Start = [what: string, args: string[]]
+
+const COMMAND: Start = ['a command', ['cli/start.mjs', 'lab', '3']]
+const PACKAGE: Start = ['the installed package', ['cli/bin.mjs', 'lab', '3']]
+const UPDATES: Start[] = [
   ['the update of a clone', ['--import', 'tsx', 'cli/update/main.ts', 'no-clone', 'no-commit']],
   ['the update of an edition', ['--import', 'tsx', 'kit/workshop/update/take-edition.ts', 'no-edition']],
-] as const
+]
 
 describe.each([
   // The oldest one on which a release runs its update.
   { version: 20, starts: [COMMAND, ...UPDATES] },
   // Ubuntu 22.04 has this one.
-  { version: 12, starts: [COMMAND, ['the installed package', ['cli/bin.mjs', 'lab', '3']] as const] },
+  { version: 12, starts: [COMMAND, PACKAGE] },
 ])('Node $version', ({ version, starts }) => {
   /** The program alone; the package `node` would fetch it with a script, which npm may not run. */
   const program = `node-${process.platform}-${process.arch}`
