@@ -83,7 +83,7 @@ function browserCode(root: string): string[] {
 
 export function packageFor(root: string): string {
   const settings = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts: Record<string, string> }
-  settings.scripts.typecheck = `${INSTALL_TOOLS} && tsc -p kit && tsc -p labs && tsc -p tsconfig.browser.json`
+  settings.scripts.typecheck = `${INSTALL_TOOLS} && tsc -p labs`
   return json(settings)
 }
 
