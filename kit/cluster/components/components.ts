@@ -161,11 +161,9 @@ export function nodeOptionsOf(
   program: Program,
   isThisNode = true,
 ): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
-  // DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it.
-  const flags = ['--disable-warning=DEP0123']
-  if (['kube-apiserver', 'kubelet', 'container-runtime'].includes(program)) return { flags, environment: {} }
+  if (['kube-apiserver', 'kubelet', 'container-runtime'].includes(program)) return { flags: [], environment: {} }
   const environment = { NODE_EXTRA_CA_CERTS: undefined, SSL_CERT_FILE: '', SSL_CERT_DIR: '' }
-  flags.push('--use-openssl-ca')
+  const flags = ['--use-openssl-ca']
   // Companies set NODE_USE_SYSTEM_CA or --use-system-ca. Node 26 refuses to start with two sources of authorities.
   if (isThisNode && process.allowedNodeEnvironmentFlags.has('--use-system-ca')) flags.push('--no-use-system-ca')
   return { flags, environment }

@@ -58,6 +58,21 @@ function mockEngine(answer: (options: BuildOptions) => Readable, images: Record<
 const success = () => Readable.from('{"stream": "Successfully built"}')
 const failure = (message: string) => Readable.from(JSON.stringify({ errorDetail: { message } }))
 
+it('does not keep the image that version 2.0 has built on Node 24', async () => {
+  vi.stubEnv('CLUSTER_BASE_IMAGE', '')
+  const { docker, builds, build } = mockEngine(success)
+  const labels = {
+    'brain-and-muscle.host-recipe': 'e29335482cff54fc2c76232f577d55b4db5fe56ddf77f55357a057824e18993d',
+    'brain-and-muscle.host-base': 'node:24-bookworm-slim',
+  }
+  builds.push({ labels, abortSignal: AbortSignal.abort() })
+  expect(await hasHostImage(docker)).toBe(false)
+
+  builds.pop()
+  await build()
+  expect(await hasHostImage(docker)).toBe(true)
+})
+
 it.each([
   [
     'unix:///first.sock',

@@ -1,6 +1,7 @@
 /**
  * The image in which the components run when they cannot run on this machine: Debian, Node, and the programs of which the
- * kit makes its other images. The engine builds it, so it fits the engine's CPU. It is built once; that needs a network.
+ * kit makes its other images. The engine builds it, so it fits the engine's CPU. It is built once for each major
+ * version of Node that the kit needs; that needs a network.
  */
 import { createHash } from 'node:crypto'
 import type Dockerode from 'dockerode'
@@ -19,7 +20,8 @@ const PACKAGES = 'iptables nftables conntrack busybox-static ca-certificates'
 const INSTALL =
   'RUN command -v iptables && command -v busybox || (apt-get update --error-on=any && ' +
   `apt-get install --yes --no-install-recommends ${PACKAGES} && rm -rf /var/lib/apt/lists/*)`
-const RECIPE = createHash('sha256').update(INSTALL).digest('hex')
+/** It includes the usual base, even with a mirror, so that a kit for a newer Node builds the image again. */
+const RECIPE = createHash('sha256').update(`${DEFAULT_BASE_IMAGE}\n${INSTALL}`).digest('hex')
 
 const RECIPE_LABEL = 'brain-and-muscle.host-recipe'
 const BASE_LABEL = 'brain-and-muscle.host-base'
@@ -41,7 +43,7 @@ export async function hasHostImage(docker: Dockerode): Promise<boolean> {
 export async function ensureHostImage(docker: Dockerode, report: (detail: string) => void): Promise<void> {
   if (await hasHostImage(docker)) return
   const base = baseImage()
-  report(`building ${HOST_IMAGE} from ${base}. Only the first start does this`)
+  report(`building ${HOST_IMAGE} from ${base}. Later starts use it again`)
   // The builder takes a local image for any CPU, even if it is given a platform, unless it must pull.
   const mustPull = await isForOtherCpu(docker, base)
   const platform = mustPull ? { pull: true, platform: `linux/${(await docker.version()).Arch}` } : {}
