@@ -293,13 +293,26 @@ function isInRegistry(
   credentials: readonly AuthConfig[],
   store: ImageStore,
 ): Promise<boolean> {
-  const asking = pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', async (options) => {
-    await docker.getImage(image).distribution({ ...options, abortSignal: AbortSignal.timeout(REGISTRY_TIMEOUT_MS) })
+  // All credentials share one limit. It begins when they are known, because a credential helper may be slow.
+  let abortSignal: AbortSignal | undefined
+  const asking = pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', (options) => {
+    abortSignal ??= AbortSignal.timeout(REGISTRY_TIMEOUT_MS)
+    return askRegistry(docker, image, { ...options, abortSignal })
   })
   return asking.then(
     () => true,
     () => false,
   )
+}
+
+/** Resolves if the registry has the image. dockerode's own `distribution` would drop the signal. */
+function askRegistry(
+  docker: Docker,
+  image: string,
+  options: PullOptions & { abortSignal: AbortSignal },
+): Promise<void> {
+  const request = { ...options, path: `/distribution/${image}/json`, method: 'GET', statusCodes: { 200: true } }
+  return new Promise((resolve, reject) => docker.modem.dial(request, (error) => (error ? reject(error) : resolve())))
 }
 
 /** Undefined if the registry refuses. The pull of the tag then gives the better message. */
