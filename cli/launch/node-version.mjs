@@ -10,7 +10,7 @@ export const OLDEST_NODE = 26
 export function problemOfNode(version) {
   if (Number.parseInt(version, 10) >= OLDEST_NODE) return undefined
   return `Brain & Muscle needs Node.js ${OLDEST_NODE} or newer, and this is ${version}. Nothing has changed.
-Install a current version from your system or https://nodejs.org, then run the command again.`
+Install a current version from https://nodejs.org, then run the command again.`
 }
 
 /** Ends this process if the kit cannot run on its Node. */

@@ -13,6 +13,13 @@ if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'; then
   curl -fsSLO "$downloads/$archive"
   grep " $archive\$" SHASUMS256.txt | sha256sum --check
   tar -xzf "$archive" --strip-components=1 --no-same-owner -C /usr/local
+  # bash remembers where it has found the old Node.
+  hash -r
+  # The official build needs this library, which a minimal image lacks.
+  if ! node --version; then
+    apt-get update
+    apt-get install --yes libatomic1
+  fi
 fi
 
 cd "$autograder/source"
