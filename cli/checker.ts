@@ -132,8 +132,13 @@ async function check(values: Flags, standIns: StandIns): Promise<number> {
 
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
+  const hangUp = () => {
+    // A closed terminal refuses each write, which must not end the cleanup.
+    process.stderr.on('error', () => {})
+    stop()
+  }
   // npm passes Ctrl-C on, so it comes twice.
-  process.on('SIGINT', stop).on('SIGTERM', stop)
+  process.on('SIGINT', stop).on('SIGTERM', stop).on('SIGHUP', hangUp)
   const store = out ? openStore(out) : undefined
   const progressLine = createProgressLine(process.stderr)
   let cluster: GradingCluster | undefined
@@ -279,7 +284,7 @@ async function check(values: Flags, standIns: StandIns): Promise<number> {
     return INTERRUPTED
   } finally {
     await cluster?.close()
-    process.off('SIGINT', stop).off('SIGTERM', stop)
+    process.off('SIGINT', stop).off('SIGTERM', stop).off('SIGHUP', hangUp)
     rmSync(scratch, { recursive: true, force: true })
   }
 }

@@ -35,7 +35,7 @@ export async function checkHistory(root: string, lab: Lab, step: Step, firstSeed
     throw new UsageError(`You have not begun step ${step.id}, so there is no Raft to check: npm run guide ${step.id}`)
   }
   // The members end at the exit of this process, also those that are paused.
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(AFTER_SIGNAL))
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(AFTER_SIGNAL))
   const bundle = await bundleMember(lab, step)
   say(
     '',

@@ -3,12 +3,13 @@
  *
  * @module-tag slow
  */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { eventually, until } from '#testing/eventually.ts'
 import { runShell } from '#tests/testing/kit-folder.ts'
 import { createLearnersCopy } from '#tests/testing/learners-copy.ts'
 
@@ -61,6 +62,18 @@ describe('--seeds', () => {
 })
 
 describe('--history', () => {
+  it('removes its temporary folders when the terminal is closed', async () => {
+    save(RAFT, solutionOf(RAFT))
+    const TMPDIR = join(root, 'temporary')
+    mkdirSync(TMPDIR)
+    const folders = () => readdirSync(TMPDIR).filter((name) => name.startsWith('etcd-'))
+    const started = runShell(root, 'node cli/start.mjs lab 1.15 --history', { ...process.env, TMPDIR })
+    await until(() => folders().length > 0, 'the check has a temporary folder')
+    process.kill(-started.process.pid!, 'SIGHUP')
+    await started.exitCode
+    await eventually(async () => expect(folders()).toEqual([]))
+  })
+
   it('passes with our Raft', HISTORY, async () => {
     save(RAFT, solutionOf(RAFT))
     expect(await lab('1.15 --history')).toEqual({ exitCode: 0, output: expect.stringContaining('are linearizable') })

@@ -13,6 +13,7 @@ import { FOLDER, PROGRAMS, placesOf, SERVER_LOG } from './places.ts'
 import type { Results, Task, TaskResult } from './program.ts'
 
 /** Far longer than the replay of the longest incident takes. */
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 const TIMEOUT_MS = 10 * 60_000
 /** Changed code starts from the beginning, which takes seconds. */
 const TIMEOUT_WITH_CODE_MS = 2 * 60_000
@@ -36,7 +37,7 @@ export async function runProgram<Do extends keyof Results>(
     end()
     process.exit(130)
   }
-  process.once('SIGINT', interrupt)
+  for (const signal of SIGNALS) process.once(signal, interrupt)
   const timeoutMs = task.code && task.moves.length === 0 ? TIMEOUT_WITH_CODE_MS : TIMEOUT_MS
   let timer: NodeJS.Timeout | undefined
   const outcome = await new Promise<TaskResult>((resolve) => {
@@ -48,7 +49,7 @@ export async function runProgram<Do extends keyof Results>(
     child.send({ ...task, code: undefined }, () => {})
   })
   clearTimeout(timer)
-  process.off('SIGINT', interrupt)
+  for (const signal of SIGNALS) process.off(signal, interrupt)
   if ('failure' in outcome) {
     end()
     throw new Error(`The cluster could not be run: ${outcome.failure}\nIts log is ${relative('.', logFile)}`)
