@@ -53,6 +53,16 @@ describe('a kit for a class with lab 3', () => {
     await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('backoffMs') })
   })
 
+  it('has no type error', async () => {
+    const { scripts } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+    const projects = [...scripts.typecheck.matchAll(/tsc -p (\S+)/g)].map(([, project]) => project)
+    expect(projects).toContain('labs')
+    for (const project of projects) {
+      const tsc = [join(root, 'node_modules/typescript/bin/tsc'), '-p', project]
+      await promisify(execFile)(process.execPath, tsc, { cwd: folder })
+    }
+  })
+
   it('names the method at fault, and gives its hint', async ({ onTestFinished }) => {
     const queue = 'labs/03-scheduler/src/queue.ts'
     onTestFinished(() => writeFileSync(join(folder, queue), files.get(queue)!))
