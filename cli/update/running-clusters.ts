@@ -1,15 +1,12 @@
 /** An update replaces the code of a running cluster, and a new version may not recognise the old version's supervisor. */
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { lockHolders } from '#kit/system/folder-lock.ts'
-import { commandLine } from '#kit/system/processes.ts'
 
 /** What the user must do first, or undefined if no cluster runs in this folder. */
 export function describeRunningClusters(root: string): string | undefined {
   const clusters = join(root, '.cluster')
-  const running = (existsSync(clusters) ? readdirSync(clusters) : []).filter((name) =>
-    isRunning(root, join(clusters, name)),
-  )
+  const running = (existsSync(clusters) ? readdirSync(clusters) : []).filter((name) => isRunning(join(clusters, name)))
   if (running.length === 0) return undefined
   return [
     'A cluster is running in this folder. Nothing has changed. Stop it, and then run the update again:',
@@ -17,16 +14,11 @@ export function describeRunningClusters(root: string): string | undefined {
   ].join('\n')
 }
 
-function isRunning(root: string, cluster: string): boolean {
+function isRunning(cluster: string): boolean {
   try {
-    if (lockHolders(cluster).length > 0) return true
-    // A supervisor of version 1.3 or older holds no lock.
-    const { supervisorPid } = JSON.parse(readFileSync(join(cluster, 'state.json'), 'utf8'))
-    return ['cli', 'kit', '.lab'].some((folder) =>
-      commandLine(supervisorPid).includes(join(realpathSync(root), folder)),
-    )
+    return lockHolders(cluster).length > 0
   } catch {
-    // A cluster that is stopped has no state file.
+    // This is a file, or a folder of another user.
     return false
   }
 }

@@ -121,7 +121,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
   it('leaves one server after two starts at once, also if a killed command has left its lock', async () => {
     const programs = join(folder, '.lab/incidents/programs/')
     const servers = () => execFileSync('ps', ['-eww', '-o', 'args='], { encoding: 'utf8' }).split(programs).length - 1
-    writeFileSync(join(folder, '.lab/incidents', `.running-${process.pid}`), 'another command')
+    writeFileSync(join(folder, '.lab/incidents', `.running-${2 ** 31 - 1}`), 'a killed command')
     await succeed('incident 1 --seed 5 & incident 3 --seed 5; wait $!')
     await expect.poll(servers).toBe(1)
     await succeed('incident stop')

@@ -3,18 +3,29 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { ownPlace, startTicks } from '#kit/system/process-identity.ts'
 import { commandLine } from '#kit/system/processes.ts'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 import { holderOfLock } from './cluster-lock.ts'
 
-it.each(['supervisor', 'command'])('reads the lock of a %s, as version 1.4 writes it', (role) => {
+const pid = process.ppid
+
+/** @param textFor returns the text of the lock in this folder */
+function holderOfText(textFor: (folder: string) => string) {
   const home = mkdtempSync(join(tmpdir(), 'lock-'))
   onTestFinished(() => rmSync(home, { recursive: true }))
   const directory = clusterDirectory('default', home)
   mkdirSync(directory.root, { recursive: true })
-  const pid = process.ppid
-  const note = `{"role":"${role}","folder":${JSON.stringify(directory.root)}}`
-  writeFileSync(join(directory.root, `.running-${pid}`), `${commandLine(pid)}\0${note}`)
+  writeFileSync(join(directory.root, `.running-${pid}`), textFor(directory.root))
+  return holderOfLock(directory)
+}
 
-  expect(holderOfLock(directory)).toEqual({ pid, role })
+it.each(['supervisor', 'command'])('reads the lock of a %s', (role) => {
+  const identity = JSON.stringify({ ...ownPlace(), startTicks: startTicks(pid) })
+  const fields = (folder: string) => [commandLine(pid), JSON.stringify({ role, folder }), identity, '000000000002000']
+  expect(holderOfText((folder) => fields(folder).join('\0'))).toEqual({ pid, role })
+})
+
+it('does not take the process of an unreadable lock for a supervisor, which "down" would end', () => {
+  expect(holderOfText(() => 'damaged')).toEqual({ pid, role: 'command' })
 })

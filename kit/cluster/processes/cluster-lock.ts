@@ -129,7 +129,8 @@ function giveWay(directory: ClusterDirectory, loss: AbortController): void {
 
 function asHolder(lock: LockHolder): Holder {
   const { pid, elsewhere } = lock
-  const { role = 'supervisor', folder } = noteOf(lock)
+  // The process of an unreadable lock may be a stranger that has got the same id, so `down` must not end it.
+  const { role = 'command', folder } = noteOf(lock)
   return elsewhere === undefined ? { pid, role } : { pid, role, elsewhere, folder }
 }
 

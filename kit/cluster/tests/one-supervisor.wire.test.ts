@@ -4,7 +4,7 @@
  * @module-tag slow
  * @module-tag own-process
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { isAlive } from '#kit/system/processes.ts'
@@ -51,13 +51,15 @@ async function startAndSuspend() {
   return { start, pid: (await holderOf(directory()))!.pid }
 }
 
-/** Leaves the lock of a supervisor in a dev container, as version 1.5 writes it. Returns its path. */
+/** Leaves or refreshes the lock of a supervisor in a dev container. Returns its path. */
 function lockElsewhere(): string {
   const path = join(directory().root, '.running-7')
   const note = '{"role":"supervisor","folder":"/workspace/.cluster/default"}'
   const identity =
     '{"host":"devbox","platform":"linux","bootId":"3f2a","pidNamespace":"pid:[4026532713]","startTicks":9}'
-  writeFileSync(path, ['node up.mjs ', note, identity].join('\0'))
+  // A refresh never empties the file.
+  const flag = existsSync(path) ? 'r+' : 'w'
+  writeFileSync(path, ['node up.mjs ', note, identity, Date.now()].join('\0'), { flag })
   return path
 }
 
@@ -112,7 +114,7 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
   it('that runs elsewhere is neither started, stopped nor restored from here', async () => {
     mkdirSync(directory().data, { recursive: true })
     const path = lockElsewhere()
-    const refreshing = setInterval(() => utimesSync(path, new Date(), new Date()), 200)
+    const refreshing = setInterval(lockElsewhere, 200)
     try {
       for (const command of [['up', ...FLAGS], ['down', '--delete-data'], ['status'], ['restore']]) {
         expect(await type(1, ...command)).toMatch(/Waiting up to a minute.*running elsewhere.*"devbox".*\/workspace/s)

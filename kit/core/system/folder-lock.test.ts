@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -7,6 +7,8 @@ import { ownPlace, startTicks } from './process-identity.ts'
 import { commandLine } from './processes.ts'
 
 const OWN_FILE = `.running-${process.pid}`
+/** No system gives a process this id. */
+const UNUSED_PID = 2 ** 31 - 1
 const CONTAINER = { host: 'devbox', platform: 'linux', bootId: ownPlace().bootId ?? 'its', pidNamespace: 'pid:[1]' }
 
 let folder: string
@@ -21,10 +23,10 @@ afterEach(() => {
   rmSync(folder, { recursive: true })
 })
 
-/** As version 1.5 writes it. Without an identity, as version 1.4 does. */
-function leaveLock(pid: number, command: string, identity?: object): string {
+/** Its holder has just refreshed it. */
+function leaveLock(pid: number, command: string, identity: object): string {
   const path = join(folder, `.running-${pid}`)
-  writeFileSync(path, identity ? `${command}\0\0${JSON.stringify(identity)}` : command)
+  writeFileSync(path, [command, '', JSON.stringify(identity), process.hrtime.bigint() / 1_000_000n].join('\0'))
   return path
 }
 
@@ -44,12 +46,17 @@ async function expectToLockAtOnce(): Promise<void> {
   expect(readdirSync(folder)).toEqual([])
 }
 
-it('gives way to a living holder of version 1.4, but takes over from one whose id another process has got', async () => {
-  leaveLock(process.ppid, commandLine(process.ppid))
+it.each([
+  ['empty', ''],
+  ['in an unknown format', 'node up.mjs'],
+  ['cut off', `node up.mjs\0\0${JSON.stringify(CONTAINER)}`],
+])('takes a lock that is %s for held while its process lives, and for stale otherwise', async (_what, text) => {
+  const path = join(folder, `.running-${process.ppid}`)
+  writeFileSync(path, text)
   expect(await tryToLock(folder)).toEqual({ holder: { pid: process.ppid, note: '' } })
   expect(readdirSync(folder)).toEqual([`.running-${process.ppid}`])
 
-  leaveLock(process.ppid, 'node killed-long-ago.js')
+  renameSync(path, join(folder, `.running-${UNUSED_PID}`))
   await expectToLockAtOnce()
 })
 
@@ -62,9 +69,9 @@ it.runIf(process.platform === 'linux')('tells a holder from a later process with
   await expectToLockAtOnce()
 })
 
-it.runIf(process.platform === 'linux')('does not take one of its own threads for a holder of version 1.4', async () => {
+it.runIf(process.platform === 'linux')('does not take one of its own threads for a holder', async () => {
   const thread = readdirSync('/proc/self/task').find((id) => Number(id) !== process.pid)
-  leaveLock(Number(thread), commandLine(process.pid))
+  writeFileSync(join(folder, `.running-${thread}`), '')
   await expectToLockAtOnce()
 })
 
@@ -81,22 +88,11 @@ it.each([
   const path = leaveLock(pid, 'node up.mjs', identity)
   const attempt = tryToLock(folder)
   await vi.advanceTimersByTimeAsync(WATCH_MS - 2 * REFRESH_MS)
-  // The holder's clock may be far behind ours.
-  utimesSync(path, 1, 1)
+  leaveLock(pid, 'node up.mjs', identity)
   await vi.advanceTimersByTimeAsync(REFRESH_MS)
   expect(await attempt).toEqual({ holder: { pid, note: '', elsewhere: identity.host } })
   expect(readFileSync(path, 'utf8')).toContain('node up.mjs')
   expect(console.error).toHaveBeenCalledWith(expect.stringContaining('Waiting up to a minute'))
-})
-
-it('gives way to a holder elsewhere that changes only the text of its file', async () => {
-  const path = leaveLock(4242, 'node up.mjs', { ...CONTAINER, bootId: 'another' })
-  utimesSync(path, 1, 1)
-  const attempt = tryToLock(folder)
-  appendFileSync(path, ['', '000000000002000'].join('\0'))
-  utimesSync(path, 1, 1)
-  await vi.advanceTimersByTimeAsync(REFRESH_MS)
-  expect(await attempt).toMatchObject({ holder: { pid: 4242 } })
 })
 
 describe.runIf(process.platform === 'linux')('after a restart of a container on this machine', () => {
@@ -105,11 +101,6 @@ describe.runIf(process.platform === 'linux')('after a restart of a container on 
     await vi.advanceTimersByTimeAsync(WATCH_MS)
     await expectToLockAtOnce()
     expect(console.error).not.toHaveBeenCalled()
-  })
-
-  it('does not wait for such a lock of version 1.5', async () => {
-    utimesSync(leaveLock(4242, 'node up.mjs', CONTAINER), 1, 1)
-    await expectToLockAtOnce()
   })
 
   it('waits for the rest of the minute, even if the calendar has jumped', async () => {
@@ -148,5 +139,5 @@ it('refreshes its file by writing, which needs no ownership, and notices if a na
   await vi.advanceTimersByTimeAsync(3 * REFRESH_MS)
   expect(onLost).toHaveBeenCalledOnce()
   lock.release()
-  expect(text()).toBe(`node up.mjs\0\0${JSON.stringify(CONTAINER)}`)
+  expect(text()).toContain(`node up.mjs\0\0${JSON.stringify(CONTAINER)}`)
 })

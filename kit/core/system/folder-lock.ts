@@ -110,7 +110,7 @@ export async function watchLock(
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS))
     const latest = readIfPossible(path)
     if (!latest) return 'released'
-    if (latest.text !== first.text || latest.modifiedMs !== first.modifiedMs) return 'refreshed'
+    if (latest.text !== first.text) return 'refreshed'
   }
   return 'abandoned'
 }

@@ -2,8 +2,7 @@
  * The file with which a process holds a folder's lock, and what it tells about that process.
  *
  * `.running-PID` has four fields, separated by null characters: the command line, a note, the process's identity as JSON,
- * and the time of the last refresh. Version 1.4 wrote only the first two. Version 1.5 wrote three, and refreshed the
- * file's modification time, which only a file's owner may set.
+ * and the time of the last refresh. A lock that we cannot read is held while its process lives, and is stale otherwise.
  */
 import { closeSync, fstatSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,7 +16,7 @@ const TIME_DIGITS = 15
 
 export interface LockHolder {
   readonly pid: number
-  /** Empty if the holder has left none, or if this user may not read it. */
+  /** Empty if the holder has left none, or if the lock cannot be read. */
   readonly note: string
   /** The host name, if the holder is in another container or on another machine. Then it may also have died. */
   readonly elsewhere?: string | undefined
@@ -30,6 +29,14 @@ export interface LockFile {
 
 interface Identity extends ProcessPlace {
   readonly startTicks?: number | undefined
+}
+
+interface Fields {
+  readonly command: string
+  readonly note: string
+  readonly identity: Identity
+  /** On the holder's monotonic clock. */
+  readonly refreshedMs: number
 }
 
 export function lockFileOf(folder: string, pid: number): string {
@@ -58,31 +65,26 @@ export function refreshLockFile(path: string, ownText: string): void {
  * For how long the lock has certainly not been refreshed. Containers share the clocks of their kernel. The clocks of
  * another machine may differ from ours, so for its locks this is 0.
  */
-export function knownSilenceMs({ text, modifiedMs }: LockFile): number {
-  const [, , identityText, time] = text.split('\0')
-  const identity = parseIdentity(identityText)
-  if (!identity || !isOwnBoot(identity)) return 0
-  return Math.max(0, time ? monotonicMs() - Number(time) : Date.now() - modifiedMs)
+export function knownSilenceMs({ text }: LockFile): number {
+  const fields = parseFields(text)
+  return fields && isOwnBoot(fields.identity) ? Math.max(0, monotonicMs() - fields.refreshedMs) : 0
 }
 
-/** A lock is `stale` if its process has certainly ended, and `free` if the file is gone or still being written. */
+/** A lock is `stale` if its process has certainly ended, and `free` if the file is gone. */
 export function readLock(folder: string, pid: number): LockHolder | 'stale' | 'free' {
   try {
     const { text, modifiedMs } = readLockFile(lockFileOf(folder, pid))
-    const [command, note = '', identityText] = text.split('\0')
-    const identity = parseIdentity(identityText)
-    // Both command lines are empty on a system that does not tell them. There, version 1.4 left an empty file.
+    const fields = parseFields(text)
+    if (!fields) return unreadableLock(pid)
+    const { command, note, identity } = fields
+    // Both command lines are empty on a system that does not tell them.
     const runsHere = isAlive(pid) && command === commandLine(pid)
-    // Any other empty file is still being written, and its process will see our lock afterwards.
-    if (text === '' && !runsHere) return isAlive(pid) ? 'free' : 'stale'
-    if (!identity) return runsHere ? { pid, note } : 'stale'
     if (isOwnPlace(identity)) return runsHere && identity.startTicks === startTicks(pid) ? { pid, note } : 'stale'
     // A Mac changes its host name with the network.
     if (runsHere && !identity.bootId) return { pid, note }
     return isEarlierBoot(identity, modifiedMs) ? 'stale' : { pid, note, elsewhere: identity.host }
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EACCES') return 'free'
-    return isAlive(pid) ? { pid, note: '' } : 'stale'
+    return (error as NodeJS.ErrnoException).code === 'EACCES' ? unreadableLock(pid) : 'free'
   }
 }
 
@@ -96,6 +98,10 @@ export function readLockFile(path: string): LockFile {
   }
 }
 
+function unreadableLock(pid: number): LockHolder | 'stale' {
+  return isAlive(pid) ? { pid, note: '' } : 'stale'
+}
+
 function timeField(): string {
   return String(monotonicMs()).padStart(TIME_DIGITS, '0')
 }
@@ -105,10 +111,12 @@ function monotonicMs(): number {
   return Number(process.hrtime.bigint() / 1_000_000n)
 }
 
-function parseIdentity(text = ''): Identity | undefined {
+function parseFields(text: string): Fields | undefined {
+  const [command = '', note = '', identityText = '', time = ''] = text.split('\0')
   try {
-    const identity = JSON.parse(text)
-    return typeof identity.host === 'string' ? identity : undefined
+    const identity: Identity = JSON.parse(identityText)
+    const isWhole = typeof identity.host === 'string' && /^\d+$/.test(time)
+    return isWhole ? { command, note, identity, refreshedMs: Number(time) } : undefined
   } catch {
     return undefined
   }
