@@ -11,10 +11,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { openBrowser } from '#testing/open-browser.ts'
-import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite, withOfflinePages } from '../tests/built-site.ts'
-import { editorIn } from '../tests/editor-in-browser.ts'
 import { serveSite } from './serve-site.ts'
 
 describeWith(['chromium'], 'a bad host', () => {
@@ -79,19 +77,6 @@ describeWith(['chromium'], 'a bad host', () => {
     await page.keyboard.press('Escape')
     await page.click('.sw-problem button')
     await expect.poll(text).not.toContain('The switches do not work')
-  })
-
-  it("runs a step's tests, and checks its types, as soon as the scripts can be loaded again", async () => {
-    const editor = editorIn(puppeteerTab(opened.page))
-    serve = (request, response) =>
-      /typescript\.js|package-types/.test(request.url!) ? response.writeHead(503).end() : serveWell(request, response)
-    await open('lab-3.2.html')
-    await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
-    expect(await editor.run()).toContain('The tests could not run')
-    await editor.waitForText('body', 'Types could not be loaded')
-    serve = serveWell
-    expect(await editor.run()).toMatch(/^Step 3\.2/)
-    await editor.waitForText('#type-errors', "Property 'kye' does not exist")
   })
 
   it.each<[string, RequestListener]>([

@@ -5,14 +5,17 @@
  * @module-tag own-process
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { zipSync } from 'fflate'
 import { afterAll, describe, expect, it } from 'vitest'
 import { runCommand } from '#authoring/gate/command-line.ts'
 import { partsToWrite, readReleasedStubs } from '#course/migrate/released-stubs.ts'
+import { hashOfCode, printNotes } from '#course/passes/pass-note.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { lessonRecordOf, RECORD_FILE, recordText } from '#lessons/engine/record.ts'
 import { createPristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
+import { readChapterFiles } from '../lessons/chapter-files.ts'
 
 const LAB = '01-etcd-raft'
 const SRC = `labs/${LAB}/src`
@@ -29,6 +32,23 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(partsToWrite(files).sort()).toEqual(partsToWrite(kit.stubs.get(LAB)!.files).sort())
     expect([...files.values()].join()).toContain('function relates')
     expect(files.get('mvcc/versions.ts')).toContain('// mine')
+  })
+
+  it("keeps a component that has passed its step when an early lesson's file is imported", async () => {
+    const { file, lessonIds, step } = readChapterFiles(repositoryRoot).find(({ step }) => step === '3.13')!
+    const note = printNotes([{ step, files: { [basename(file)]: hashOfCode('// finished') } }])
+    writeFiles(root, [
+      [file, '// finished'],
+      [join(dirname(file), 'passed-mine.txt'), note],
+    ])
+    const record = recordText({ [lessonIds[0]!]: lessonRecordOf({ passed: true }) }, '')
+    writeFiles(join(root, 'early'), [
+      [file, '// lesson 1'],
+      [RECORD_FILE, record],
+    ])
+    const { stdout } = await runCommand(['import', join(root, 'early')], root)
+    expect(stdout).toContain('because it is further on in its chapter')
+    expect(readFileSync(join(root, file), 'utf8')).toBe('// finished')
   })
 
   it('only counts the many files of a zip that lie outside src', async () => {

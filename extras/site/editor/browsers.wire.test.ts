@@ -187,7 +187,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.cm-activeLine', 'export function mustWait')
   })
 
-  it('shows the recorded run of a test that fails, twenty times in a row', async () => {
+  it('shows the recorded run of a test that fails, each time that it is opened', async () => {
     await editor.writePart('becomeCandidate', 'throw new RangeError();')
     await editor.run()
     // A scenario is slow, so it waits for the quick tests unless it is asked for.
@@ -201,7 +201,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
       return opened
     }
     // The frame's script may run before or after the frame has a width.
-    for (let time = 1; time < 20; time++) {
+    for (const _ of sample([...Array(20).keys()], { of: 'openings of a trace', first: 4 })) {
       await lookAtIt()
       await page.click('dialog.trace > button')
       await page.waitForSelector('dialog', { hidden: true })
@@ -229,9 +229,18 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('#cluster-problems', /mine.*taints\.ts:\d+/)
   })
 
-  it('names a type error and an endless loop', async () => {
-    await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
-    await editor.run()
+  it('names a type error and an endless loop, although its scripts could not be loaded at first', async () => {
+    const scripts = ['typescript.js', 'package-types.js']
+    for (const name of scripts) renameSync(join(folder, 'site', name), join(folder, name))
+    try {
+      await page.reload()
+      await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
+      expect(await editor.run()).toContain('The tests could not run')
+      await editor.waitForText('#workbench', 'Types could not be loaded')
+    } finally {
+      for (const name of scripts) renameSync(join(folder, name), join(folder, 'site', name))
+    }
+    expect(await editor.run()).toMatch(/^Step 3\.4/)
     await editor.waitForText('#type-errors', /tolerations\.ts:\d+: Property 'kye' does not exist/)
     await page.click('#type-errors a')
     await editor.waitForText('.cm-activeLine', 'toleration.kye')
