@@ -1,16 +1,16 @@
 /**
- * Lets Node import TypeScript, and the learner's labs in the place of the solutions. Types are removed, not checked.
+ * Lets Node import any TypeScript, and the learner's labs in the place of the solutions. Types are removed, not checked.
  * Lines stay where they are, so stack traces need no source maps.
  */
-import { createHash } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import modules from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { replaceFile } from '#kit/system/files.mjs'
 import { testRunFolder } from './test-run-folder.mjs'
 
 const require = modules.createRequire(import.meta.url)
+const ROOT = new URL('../../', import.meta.url).href
+const FILE_OF_KIT = /^(authoring|checker|cli|extras|kit|solutions|tests|labs\/[^/]+\/(given|tests))\//
 
 let isRegistered = false
 /** @type {import('./component-sources.ts').OwnFiles | undefined} */
@@ -21,6 +21,7 @@ let compileOwnModule
 /** For all that this process imports from now on. @param {string} [mine] the learner's labs, such as "3" or "1,4" */
 export async function registerHook(mine) {
   if (!isRegistered) {
+    // A run of `npm test` starts dozens of processes that load the same files, so they share a cache in its folder.
     const runFolder = testRunFolder()
     if (runFolder) modules.enableCompileCache(join(runFolder, 'code'))
     modules.registerHooks({ resolve, load })
@@ -48,24 +49,20 @@ function resolve(specifier, context, nextResolve) {
 function load(url, context, nextLoad) {
   if (!/^file:.*\.m?ts(\?|$)/.test(url)) return nextLoad(url, context)
   const filePath = fileURLToPath(url)
-  const text = own?.load(filePath) ?? readFileSync(filePath, 'utf8')
-  return { format: 'module', source: compileOnce(text, filePath), shortCircuit: true }
+  const ownText = own?.load(filePath)
+  if (ownText === undefined && isStrippedByNode(url)) return nextLoad(url, context)
+  const text = ownText ?? readFileSync(filePath, 'utf8')
+  return { format: 'module', source: compile(text, filePath), shortCircuit: true }
 }
 
 /**
- * A run of `npm test` starts dozens of processes that load the same files, so they share the results in its folder.
+ * Node itself is quickest, because its compile cache keeps the results. But it strips no types below `node_modules`, and
+ * refuses what is more than a type, such as an enum. So it gets only the kit's own files, which have none of that.
  *
- * @param {string} text
- * @param {string} filePath
+ * @param {string} url
  */
-function compileOnce(text, filePath) {
-  const runFolder = testRunFolder()
-  if (!runFolder) return compile(text, filePath)
-  const kept = join(runFolder, 'compiled', createHash('sha256').update(text).digest('hex'))
-  if (existsSync(kept)) return readFileSync(kept, 'utf8')
-  const code = compile(text, filePath)
-  replaceFile(kept, code)
-  return code
+function isStrippedByNode(url) {
+  return url.startsWith(ROOT) && !url.includes('/node_modules/') && FILE_OF_KIT.test(url.slice(ROOT.length))
 }
 
 /** @param {string} text @param {string} filePath @returns {string} */
