@@ -18,6 +18,8 @@ export class Decisions {
   readonly #configurations: Configuration[]
   /** `#committed[i]` has index i + 1. */
   readonly #committed: Entry[] = []
+  /** `#commitTerms[i]`: the term in which index i + 1 was committed. */
+  readonly #commitTerms: number[] = []
   /** `#commandCounts[i]`: the number of commands in the state machine after index i + 1. */
   readonly #commandCounts: number[] = []
   /** The last index that each member has applied. */
@@ -29,6 +31,14 @@ export class Decisions {
 
   get committed(): readonly Entry[] {
     return this.#committed
+  }
+
+  /**
+   * The term of the member that first applied this index. It is later than the entry's own term if a later leader has
+   * committed the entry.
+   */
+  commitTermOf(index: number): number {
+    return this.#commitTerms[index - 1]!
   }
 
   /** The current voters, according to the changes that any member has applied. */
@@ -44,8 +54,8 @@ export class Decisions {
     this.#applied.set(id, appliedIndex)
   }
 
-  /** Call it before a member applies an entry, and `applied` after it. `disks` are those of all members, running or not. */
-  apply(id: MemberId, entry: Entry, disks: ReadonlyMap<MemberId, SimulatedDisk>): void {
+  /** @param term the member's current one */
+  protected applyInTerm(id: MemberId, term: number, entry: Entry, disks: ReadonlyMap<MemberId, SimulatedDisk>): void {
     const expected = (this.#applied.get(id) ?? 0) + 1
     if (entry.index !== expected) {
       throw new InvariantViolation(
@@ -55,7 +65,7 @@ export class Decisions {
     }
     this.#applied.set(id, entry.index)
     const known = this.#committed[entry.index - 1]
-    if (!known) this.#commit(id, entry, disks)
+    if (!known) this.#commit(id, term, entry, disks)
     else if (known.term !== entry.term || known.data !== entry.data) {
       throw new InvariantViolation(
         RULES.stateMachineSafety,
@@ -64,7 +74,7 @@ export class Decisions {
     }
   }
 
-  #commit(id: MemberId, entry: Entry, disks: ReadonlyMap<MemberId, SimulatedDisk>): void {
+  #commit(id: MemberId, term: number, entry: Entry, disks: ReadonlyMap<MemberId, SimulatedDisk>): void {
     const holds = (member: MemberId) => {
       const disk = disks.get(member)
       return disk !== undefined && (disk.compactedIndex >= entry.index || disk.termAt(entry.index) === entry.term)
@@ -81,6 +91,7 @@ export class Decisions {
     }
     this.#checkNobodyWithoutItCanWin(entry, deciding.voters, disks, holds)
     this.#committed[entry.index - 1] = entry
+    this.#commitTerms[entry.index - 1] = term
     if (entry.change) this.#configurations.push(afterChange(inForce[0]!, entry.index, entry.change))
   }
 

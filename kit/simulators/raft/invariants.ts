@@ -80,6 +80,11 @@ export class RaftJudge extends Decisions {
     this.#votes.set(id, { term, votedFor })
   }
 
+  /** Call it before a member applies an entry, and `applied` after it. `disks` are those of all members, running or not. */
+  apply(id: MemberId, entry: Entry, disks: ReadonlyMap<MemberId, SimulatedDisk>): void {
+    this.applyInTerm(id, this.#last.get(id)!.term, entry, disks)
+  }
+
   /** Call it before entries are written to a member's disk. */
   persist(status: RaftStatus, disk: SimulatedDisk, entries: readonly Entry[]): void {
     this.#stored.persist(status, disk, entries)

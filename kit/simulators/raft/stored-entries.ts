@@ -1,9 +1,14 @@
 /**
  * Checks the entries that are written to disks: logs must match, and committed entries must stay.
  *
+ * A late vote can make a member the leader of a term that is already over. That leader may lack entries that were
+ * committed meanwhile, and may overwrite them on a follower that has not heard of the later term either. This does no
+ * harm, because a majority has moved on. So an entry binds only the terms from the one in which it was committed.
+ *
  * Source: Raft §5.3, §5.4, figure 3.
  */
 import type { Entry, MemberId, RaftStatus } from '#etcd/given/raft/messages.ts'
+import type { Decisions } from './decisions.ts'
 import { describeEntry } from './describe-log.ts'
 import type { SimulatedDisk } from './disk.ts'
 import { InvariantViolation, RULES } from './rules.ts'
@@ -14,11 +19,11 @@ interface SeenEntry {
 }
 
 export class StoredEntries {
-  readonly #decided: { readonly committed: readonly Entry[] }
+  readonly #decided: Decisions
   /** By index and term, with the term of the entry before. */
   readonly #seen = new Map<number, Map<number, SeenEntry>>()
 
-  constructor(decided: { readonly committed: readonly Entry[] }) {
+  constructor(decided: Decisions) {
     this.#decided = decided
   }
 
@@ -67,6 +72,8 @@ export class StoredEntries {
     for (let index = first; index <= last; index++) {
       const committed = decided[index - 1]!
       if (disk.termAt(index) !== committed.term || entries[index - first]?.term === committed.term) continue
+      const knownTerm = Math.max(disk.hardState?.term ?? 0, disk.termAt(disk.lastIndex)!)
+      if (knownTerm < this.#decided.commitTermOf(index)) continue
       throw new InvariantViolation(
         RULES.durability,
         `${id} had ${describeEntry(committed)} at index ${index}, which is committed, and no longer has it: it wrote entries ${first} to ${entries.at(-1)!.index} in place of ${first} to ${disk.lastIndex}.`,
@@ -79,7 +86,7 @@ export class StoredEntries {
     const { committed: decided } = this.#decided
     for (let index = decided.length; index >= Math.max(1, disk.compactedIndex); index--) {
       const committed = decided[index - 1]!
-      if (disk.termAt(index) === committed.term) continue
+      if (disk.termAt(index) === committed.term || term <= this.#decided.commitTermOf(index)) continue
       throw new InvariantViolation(
         RULES.leaderCompleteness,
         `${id} became leader of term ${term}, but its log has ${this.#describe(disk, index)} at index ${index}, where ${describeEntry(committed)} is committed.`,
