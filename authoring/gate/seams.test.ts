@@ -66,7 +66,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'with the same result on every machine': [
     'kit/core/api/schemas/schema-texts.ts',
     'kit/core/etcd-api/codec.ts',
-    'kit/simulation/event-loop.ts',
+    'kit/core/real-time.ts',
   ],
 }
 

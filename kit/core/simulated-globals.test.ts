@@ -24,6 +24,13 @@ describe('simulated globals', () => {
 
   it.each([
     ['Date.now()', /`Date.now`.*Ask the clock/],
+    ['new Date()', /`new Date\(\)`.*Ask the clock/],
+    ['Date()', /`new Date\(\)`.*Ask the clock/],
+    ['Temporal.Now.instant()', /`Temporal.Now.instant`.*Ask the clock/],
+    ['process.hrtime.bigint()', /`process.hrtime.bigint`.*Ask the clock/],
+    ["process.getBuiltinModule('timers/promises').setTimeout(1)", /`setTimeout` of node:timers\/promises.*Set a timer/],
+    ["process.getBuiltinModule('timers/promises').scheduler.wait(1)", /`scheduler.wait` of node:timers.*Set a timer/],
+    ['setImmediate(() => {})', /`setImmediate`.*Set a timer/],
     ['performance.now()', /`performance.now`.*Ask the clock/],
     ['setTimeout(() => {})', /`setTimeout`.*Set a timer/],
     ['setInterval(() => {})', /`setInterval`.*Set a timer/],
@@ -33,6 +40,15 @@ describe('simulated globals', () => {
     const caught = ownCode(`try { ${call} } catch (error) { return error.message }`)()
     expect(end).toThrow(advice)
     expect(caught).toMatch(advice)
+  })
+
+  it('allow a date that is made of a given time', () => {
+    const end = simulateGlobals(1, INSTEAD)
+    const date = ownCode("return new Date(Date.parse('2026-01-01') + Date.UTC(1970, 0, 2))")()
+    const isDate = ownCode('return new Date(0) instanceof Date')()
+    expect(end).not.toThrow()
+    expect(date).toStrictEqual(new Date('2026-01-02'))
+    expect(isDate).toBe(true)
   })
 
   it('leave the real clock to all other code', () => {

@@ -5,6 +5,7 @@
  * instead. Other code in the process, such as the test runner, still gets the real ones.
  */
 import { randomNumbers } from './random-numbers.ts'
+import { describeRealTime, REAL_CLOCKS, REAL_TIMERS, usesRealTime } from './real-time.ts'
 
 /** What a component uses in the place of each, as a sentence. */
 export interface Instead {
@@ -36,24 +37,23 @@ export function simulateGlobals(seed: number, instead: Instead): EndSimulation {
   // A test that has run out of time never ends its simulation.
   restore()
   let refusal: Error | undefined
-  const guard = (owner: object, key: string, name: string, advice: string) =>
-    replace(owner, key, (real) => (...args) => {
-      const error = new Error(`\`${name}\` uses real time, but the time in these tests is simulated. ${advice}`)
-      if (!isCalledByComponent(error)) return real.apply(owner, args)
-      error.name = REAL_TIME_ERROR
-      refusal ??= error
-      throw error
+  const guard = (path: string, advice: string) =>
+    watchCalls(path, (error) => {
+      if (!isCalledByComponent(error)) return
+      const message = `${describeRealTime(path)} uses real time, but the time in these tests is simulated. ${advice}`
+      const refused = Object.assign(new Error(message), { name: REAL_TIME_ERROR })
+      refusal ??= refused
+      throw refused
     })
   const restores = [
-    replace(Math, 'random', () => randomNumbers(seed)),
-    guard(Date, 'now', 'Date.now', instead.ofClock),
-    guard(performance, 'now', 'performance.now', instead.ofClock),
-    guard(globalThis, 'setTimeout', 'setTimeout', instead.ofTimer),
-    guard(globalThis, 'setInterval', 'setInterval', instead.ofTimer),
-    guard(AbortSignal, 'timeout', 'AbortSignal.timeout', instead.ofTimer),
+    replace('Math.random', () => randomNumbers(seed)),
+    ...REAL_CLOCKS.map((path) => guard(path, instead.ofClock)),
+    ...REAL_TIMERS.map((path) => guard(path, instead.ofTimer)),
   ]
+  updateImports()
   const restoreAll = () => {
     for (const each of restores.splice(0)) each()
+    updateImports()
   }
   restore = restoreAll
   return () => {
@@ -64,14 +64,42 @@ export function simulateGlobals(seed: number, instead: Instead): EndSimulation {
 
 type AnyFunction = (...args: unknown[]) => unknown
 
-/** Returns a function that undoes it. */
-function replace(owner: object, key: string, create: (real: AnyFunction) => AnyFunction): () => void {
-  const functions = owner as Record<string, AnyFunction>
-  const real = functions[key]!
-  functions[key] = create(real)
-  return () => {
-    functions[key] = real
-  }
+/**
+ * A proxy keeps the properties of the function, such as `Date.parse`. Returns a function that undoes it.
+ *
+ * @param beforeCall gets an error whose second frame is the caller
+ */
+function watchCalls(path: string, beforeCall: (error: Error) => void): () => void {
+  return replace(path, (real) => {
+    const watched: AnyFunction = new Proxy(real, {
+      apply(_, owner, args) {
+        if (usesRealTime(path, args.length)) beforeCall(new Error())
+        return Reflect.apply(real, owner, args)
+      },
+      construct(_, args, subclass) {
+        if (usesRealTime(path, args.length)) beforeCall(new Error())
+        return Reflect.construct(real, args, subclass === watched ? real : subclass)
+      },
+    })
+    return watched
+  })
+}
+
+/** Returns a function that undoes it. It replaces nothing if the function is missing, as Node's own are in a page. */
+function replace(path: string, create: (real: AnyFunction) => AnyFunction): () => void {
+  const names = path.split('.')
+  const key = names.pop()!
+  const start = path.startsWith('node:') ? process.getBuiltinModule?.(names.shift()!) : globalThis
+  const owner = names.reduce((object, name) => object && Reflect.get(object, name), start)
+  const real = owner && Reflect.get(owner, key)
+  if (!owner || !real) return () => {}
+  Reflect.set(owner, key, create(real))
+  return () => Reflect.set(owner, key, real)
+}
+
+/** Without this, a name that was imported from one of Node's modules would keep its earlier function. */
+function updateImports(): void {
+  process.getBuiltinModule?.('node:module').syncBuiltinESMExports()
 }
 
 /** In a sandbox's bundle, the component is in the same file as this function, and nothing else there uses real time. */

@@ -8,6 +8,7 @@
  * Source: FoundationDB's simulator; TigerBeetle's VOPR.
  */
 import type { Timer } from '#kit/contracts/clock.ts'
+import { realSetImmediate } from '#kit/real-time.ts'
 import { EventQueue } from '#simulators/event-queue.ts'
 
 /** Why the present event happens. An event inherits it from the event that planned it. */
@@ -117,7 +118,7 @@ export class EventLoop {
 }
 
 export function afterOtherEvents(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve))
+  return new Promise((resolve) => realSetImmediate(resolve))
 }
 
 /**
@@ -128,6 +129,11 @@ const afterOwnPromises: () => Promise<void> =
   process.release?.name === 'node' ? () => new Promise((resolve) => process.nextTick(resolve)) : afterOtherEvents
 
 let afterPromises = afterOwnPromises
+
+/** Resolves when no promise callback is left, here or in the process of a component. */
+export function runPromiseCallbacks(): Promise<void> {
+  return afterPromises()
+}
 
 /**
  * For the checker, where a component runs in another process.

@@ -2,6 +2,7 @@
  * A clock that a test advances. Timers fire in the order of their due times, and timers of the same time in the order of creation.
  */
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
+import { realSetImmediate } from '#kit/real-time.ts'
 import { EventQueue } from './event-queue.ts'
 
 export class VirtualClock implements Clock {
@@ -54,5 +55,5 @@ export class VirtualClock implements Clock {
 
 /** Runs all pending promise callbacks. */
 async function flushPromises(): Promise<void> {
-  await new Promise<void>((resolve) => setImmediate(resolve))
+  await new Promise<void>((resolve) => realSetImmediate(resolve))
 }

@@ -1,6 +1,8 @@
 /**
  * Time as a dependency. Loops take a Clock; tests give them `VirtualClock` (kit/simulators/virtual-clock.ts) and move time by hand.
  */
+import { realSetImmediate } from '../real-time.ts'
+
 export interface Clock {
   /** Milliseconds since the Unix epoch. */
   now(): number
@@ -27,7 +29,7 @@ export const systemClock: Clock = {
 /** Yields to the event loop: calls `callback` after the events that are waiting already. */
 export function defer(clock: Clock, callback: () => void): void {
   if (clock.defer) clock.defer(callback)
-  else setImmediate(callback)
+  else realSetImmediate(callback)
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Mistakes that are valid code, and do something else than they seem to. The rules are like those for promises. */
 import { ts } from '@ts-morph/common'
+import { describeRealTime, REAL_CLOCKS, usesRealTime } from '#kit/real-time.ts'
 import { describeInvisible, INVISIBLE } from './invisible.ts'
 import { methodOf } from './promise-rules.ts'
 
@@ -20,21 +21,37 @@ const WORDS = new Map([
 
 function realTime(node: ts.Node, checker: ts.TypeChecker): string | undefined {
   if (!ts.isCallExpression(node) && !ts.isNewExpression(node)) return undefined
-  const name = node.expression.getText().replace(/^(globalThis|window|self)\./, '')
-  const isTimer = /^(set(Timeout|Interval|Immediate)|AbortSignal\.timeout)$/.test(name)
-  const isClock = /^(Date|performance)\.now$/.test(name) || (name === 'Date' && !node.arguments?.length)
-  if ((!isTimer && !isClock) || WITHOUT_SCENES.test(node.getSourceFile().fileName)) return undefined
-  const declaration = checker.getSymbolAtLocation(node.expression)?.valueDeclaration
-  if (declaration?.getSourceFile() === node.getSourceFile()) return undefined
+  if (WITHOUT_SCENES.test(node.getSourceFile().fileName)) return undefined
+  const path = pathOf(node.expression, checker)
+  if (path === undefined || !usesRealTime(path, node.arguments?.length ?? 0)) return undefined
   const { text } = node.getSourceFile()
-  const lead = `\`${name}\` uses real time, but the time in a scene is simulated: a minute passes in an instant.`
+  const lead = `${describeRealTime(path)} uses real time, but the time in a scene is simulated: a minute passes in an instant.`
   // Each chapter hands over its time in its own way.
   if (text.includes('startApiServer'))
     return `${lead} An API server needs no timer, and takes the time from \`timestamp()\`.`
   if (text.includes('createRaft')) return `${lead} Count the calls of \`tick\` instead.`
-  if (isClock) return `${lead} Take the time from \`clock.now()\`.`
+  if (REAL_CLOCKS.includes(path)) return `${lead} Take the time from \`clock.now()\`.`
   const timer = /\bpause\b/.test(text) ? '`await pause(clock, ms, signal)`' : '`clock.setTimer(ms, callback)`'
-  return `${lead} So this timer never fires in time. Use ${timer}${name === 'setInterval' ? ', again and again' : ''}.`
+  return `${lead} So this timer never fires in time. Use ${timer}${path.endsWith('setInterval') ? ', again and again' : ''}.`
+}
+
+/** As `real-time.ts` writes it. Undefined if the expression begins with something of the learner's own. */
+function pathOf(node: ts.Node, checker: ts.TypeChecker): string | undefined {
+  if (ts.isPropertyAccessExpression(node)) {
+    const owner = pathOf(node.expression, checker)
+    return owner && `${owner}.${node.name.text}`.replace(/^(globalThis|window|self)\./, '')
+  }
+  if (!ts.isIdentifier(node)) return undefined
+  const declaration = checker.getSymbolAtLocation(node)?.declarations?.[0]
+  if (declaration?.getSourceFile() !== node.getSourceFile()) return node.text
+  const specifier = ts.findAncestor(declaration, ts.isImportDeclaration)?.moduleSpecifier
+  if (!specifier || !ts.isStringLiteral(specifier)) return undefined
+  const module = `node:${specifier.text.replace(/^node:/, '')}`
+  const path = ts.isImportSpecifier(declaration)
+    ? `${module}.${(declaration.propertyName ?? declaration.name).text}`
+    : module
+  // These are the global objects under another name.
+  return path.replace(/^node:(perf_hooks\.|(?=process))/, '')
 }
 
 /** `status === true`, or `phase === 'running'`. To TypeScript, these fields can be any string. */
