@@ -28,7 +28,7 @@ it('finds the outcomes of tests, and the learner’s line, where paths have back
   const root = withSlashes('C:\\Users\\Ada\\kit')
   const file = `${root}/labs/03-scheduler/tests/a.test.ts`
   const collector = createCollector(root, new Map([[file, { lab, step }]]))
-  collector.begin(() => {})
+  collector.begin([file], () => {})
   const stacks = [{ file: `${root}/labs/03-scheduler/src/queue.ts`, line: 7, column: 3 }]
   // Vitest's format on Windows.
   collector.reporter.onTestModuleEnd({

@@ -11,6 +11,7 @@ import { FIRST, Peer } from './peer.ts'
 import { makePipes, openPipe } from './pipe.ts'
 import { findMap } from './places.ts'
 import { PROGRAM_FOLDER } from './program-name.ts'
+import { Rejections } from './rejections.ts'
 import { CALL, REQUESTS, type SandboxRequest } from './requests.ts'
 import { settle, takeOver } from './settle.ts'
 
@@ -64,23 +65,19 @@ function openComponent(pipesFolder: string, methods: ReadonlySet<string>): Compo
   const channel = new BroadcastChannel(REQUESTS)
   channel.postMessage({ folder, file: expect.getState().testPath ?? '', flags } satisfies SandboxRequest)
   channel.close()
-  const peer = new Peer(
-    pipe,
-    {},
-    {
-      allows: (name) => methods.has(name) || PLUGIN_NAME.test(name),
-      settle,
-      ended() {
-        Atomics.store(flags, CALL.unanswered, 1)
-        return new Error('the code has ended its process')
-      },
-      running(is) {
-        Atomics.add(flags, CALL.number, 1)
-        Atomics.store(flags, CALL.running, is ? 1 : 0)
-        if (!is) keepTurning()
-      },
+  const peer = new Peer(pipe, new Rejections(), {
+    allows: (name) => methods.has(name) || PLUGIN_NAME.test(name),
+    settle,
+    ended() {
+      Atomics.store(flags, CALL.unanswered, 1)
+      return new Error('the code has ended its process')
     },
-  )
+    running(is) {
+      Atomics.add(flags, CALL.number, 1)
+      Atomics.store(flags, CALL.running, is ? 1 : 0)
+      if (!is) keepTurning()
+    },
+  })
   const ask = (method: string, ...args: unknown[]) => peer.call(FIRST, method, args)
   let closed = false
   let turning = false

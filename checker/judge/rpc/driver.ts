@@ -3,10 +3,12 @@
  * bundles it with the submission's files, as the module `submission:files`.
  */
 import { files } from 'submission:files'
+import { realSetImmediate } from '#kit/real-time.ts'
 import { type EndSimulation, type Instead, simulateGlobals } from '#kit/simulated-globals.ts'
 import { hasMethodAmong } from './members.ts'
-import { Peer } from './peer.ts'
+import { FIRST, Peer } from './peer.ts'
 import { openPipe } from './pipe.ts'
+import { forwardRejections } from './rejections.ts'
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -84,9 +86,10 @@ const peer = new Peer(openPipe(process.argv[2]!, 'submission'), new Submission()
   passesPromises: true,
   ended: () => new Error('the judge is gone'),
 })
+forwardRejections((error) => peer.call(FIRST, 'reject', [error]) as () => void)
 while (peer.serve()) {
   // Promises settle only when the event loop runs.
-  if (peer.shouldRunPromises) await new Promise((turned) => setImmediate(turned))
+  if (peer.shouldRunPromises) await new Promise((turned) => realSetImmediate(turned))
   peer.reportIdle()
 }
 process.exit(0)

@@ -37,7 +37,7 @@ export function startContainer(place: SandboxPlace): Sandbox {
       const withoutTimeout = (await connectEngine(0)).getContainer(container.id)
       const stream = await withoutTimeout.attach({ stream: true, stdout: true, stderr: true })
       const printed = new LastOutput()
-      stream.on('data', (chunk: Buffer) => printed.add(chunk.toString('utf8')))
+      stream.setEncoding('utf8').on('data', (text: string) => printed.add(text))
       await container.start()
       if (killed) kill()
       pid = (await container.inspect()).State.Pid

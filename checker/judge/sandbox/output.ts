@@ -16,7 +16,8 @@ export class LastOutput {
   /** @param outOfMemory the kernel ended it for want of memory */
   end(outOfMemory = false): SandboxEnd {
     if (outOfMemory || OUT_OF_MEMORY.test(this.#kept)) return { by: 'memory', output: 'it used up its memory' }
-    return { by: 'exit', output: this.#kept }
+    // A container's terminal ends lines with a carriage return, which a report would show as a replacement character.
+    return { by: 'exit', output: this.#kept.replaceAll('\r\n', '\n') }
   }
 }
 

@@ -1,10 +1,10 @@
 /** Runs test files with Vitest in a page's Worker, and hands back plain outcomes. */
-import type { RunnerTask, RunnerTestCase, RunnerTestFile, TestRunnerConfig, VitestTestRunner } from 'vitest'
-import { startTests } from 'vitest/internal/browser'
+import type { RunnerTestCase } from 'vitest'
 import type { Lab, Step } from '#course/catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '#course/runner/outcomes/describe-test.ts'
-import { loopFailure, type Printed, type TestFailure } from '#course/runner/outcomes/outcome.ts'
+import { escapedFailure, loopFailure, type Printed, type TestFailure } from '#course/runner/outcomes/outcome.ts'
 import { outputLines } from '#course/runner/reports/printed-output.ts'
+import { type InPlace, namesOf, runInPlace, testsOf, titleOf } from '#course/runner/testing/run-in-place.ts'
 import { recordOutput } from '#course/runner/testing/test-output.ts'
 import { limitLoops } from '#loading/loop-limit.ts'
 import { readableStack } from '#pages/linker/evaluate.ts'
@@ -45,29 +45,6 @@ export const WIDTH = 62
 /** As in the terminal. */
 const TEST_TIMEOUT_MS = 10_000
 
-/** The type lists all settings of a worker. These are the ones that `startTests` reads. */
-const CONFIG = {
-  root: ROOT,
-  name: undefined,
-  setupFiles: [],
-  passWithNoTests: true,
-  testNamePattern: undefined,
-  allowOnly: false,
-  sequence: { seed: 0, hooks: 'stack', setupFiles: 'list' },
-  maxConcurrency: 1,
-  testTimeout: TEST_TIMEOUT_MS,
-  hookTimeout: TEST_TIMEOUT_MS,
-  retry: 0,
-  includeTaskLocation: false,
-  tags: [],
-  tagsFilter: undefined,
-  strictTags: false,
-  taskTitleValueFormatTruncate: 40,
-} satisfies Partial<TestRunnerConfig> as unknown as TestRunnerConfig
-
-/** What Vitest's runner and assertions look up in a process that Vitest has started. */
-const VITEST_STATE = { ctx: {}, config: { expect: { poll: { timeout: TEST_TIMEOUT_MS / 2 } }, snapshotOptions: {} } }
-
 export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: Host): Promise<TestResults> {
   let current: RunnerTestCase | undefined
   let testsDone = 0
@@ -79,7 +56,7 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
     tellPrinted(output.read())
     host.say({ endless: loopFailure(loop, current && titleOf(current)) } satisfies EndlessLoop)
   })
-  Object.assign(globalThis, { __vitest_worker__: VITEST_STATE, startLoop, forgetOutput: output.beginTest })
+  Object.assign(globalThis, { startLoop, forgetOutput: output.beginTest })
   const describe = (test: RunnerTestCase): NamedTest => {
     const state = test.result?.state === 'pass' ? 'passed' : test.result?.state === 'fail' ? 'failed' : 'skipped'
     const errors = test.result?.errors?.map(withPlaces)
@@ -87,9 +64,11 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
     return { ...outcomeOf(finished, ROOT, lab), file: test.file.filepath.slice(ROOT.length + 1), names: namesOf(test) }
   }
   const isDebugged = process.env.TEST_TIMEOUT_FACTOR !== undefined
-  const runner: VitestTestRunner = {
+  const options: InPlace = {
+    root: ROOT,
     // A whole component is judged in simulated time. A limit in real time would only judge the reader's machine.
-    config: step.whole || isDebugged ? { ...CONFIG, testTimeout: 0, hookTimeout: 0 } : CONFIG,
+    timeoutMs: step.whole || isDebugged ? 0 : TEST_TIMEOUT_MS,
+    pollTimeoutMs: TEST_TIMEOUT_MS / 2,
     importFile: (path) => host.load(path.slice(ROOT.length + 1)),
     onCollected(files) {
       for (const [index, test] of files.flatMap(testsOf).entries()) {
@@ -108,34 +87,20 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
       testsDone++
     },
   }
-  const ended = await startTests(
-    step.tests.map((test) => `${ROOT}/labs/${lab.name}/${test}`),
-    runner,
-  )
-  const problem = ended.flatMap(problemsOf)[0]
-  return {
-    tests: ended.flatMap(testsOf).map(describe),
-    problem: problem && { ...describeError(ROOT, lab, withPlaces(problem)), printed: output.read() },
-  }
+  const paths = step.tests.map((test) => `${ROOT}/labs/${lab.name}/${test}`)
+  const { tests, problems, escaped } = await runInPlace(paths, options)
+  const failureOf = (error: VitestError) => describeError(ROOT, lab, withPlaces(error))
+  const [problem] = [
+    ...problems.map(failureOf),
+    ...escaped.map((error) => escapedFailure(failureOf(plainError(error)))),
+  ]
+  return { tests: tests.map(describe), problem: problem && { ...problem, printed: output.read() } }
 }
 
-function testsOf(task: RunnerTask): RunnerTestCase[] {
-  return task.type === 'suite' ? task.tasks.flatMap(testsOf) : [task]
-}
-
-/** The errors that kept a file from loading, or a suite from starting. */
-function problemsOf(file: RunnerTestFile): VitestError[] {
-  const own = (task: RunnerTask): VitestError[] =>
-    task.type === 'suite' ? [...((task.result?.errors ?? []) as VitestError[]), ...task.tasks.flatMap(own)] : []
-  return own(file)
-}
-
-function titleOf(task: RunnerTask): string {
-  return namesOf(task).join(': ')
-}
-
-function namesOf(task: RunnerTask): string[] {
-  return task.suite && task.suite !== task.file ? [...namesOf(task.suite), task.name] : [task.name]
+/** Code can throw any value. */
+function plainError(thrown: unknown): VitestError & { stack?: string } {
+  const { name, message, stack = '' } = thrown instanceof Error ? thrown : new Error(String(thrown))
+  return { name, message, stack }
 }
 
 /** Every browser writes stacks in its own way, but the places in them alike. */

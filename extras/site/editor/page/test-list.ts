@@ -1,8 +1,9 @@
 /** All tests of the step, and beside them the report about the chosen one. */
 import type { Block } from '#course/runner/reports/failure-report.ts'
+import { findPlaces } from '#course/runner/testing/test-place.ts'
 import { button, html } from '#pages/elements.ts'
 import { readSourcesAround } from '../../code/page/sources.ts'
-import { lineAt, type SourcePlace } from '../../course-data/source-address.ts'
+import type { SourcePlace } from '../../course-data/source-address.ts'
 import type { JudgedTest } from '../judge-test.ts'
 import type { ExaminedStep } from '../run-step.ts'
 import { harmElement, reportElements } from './show-report.ts'
@@ -126,18 +127,10 @@ function listItem({ names, state, hasPrinted }: JudgedTest, onChoose: () => void
   return html('li', {}, item)
 }
 
-/**
- * A scene may stand in a file that the test file imports. A title that is computed stands nowhere, but the name of its
- * suite does.
- */
 async function placeOf({ file, names }: JudgedTest): Promise<SourcePlace> {
   const texts = await readSourcesAround(file)
-  const helpers = Object.keys(texts).filter((path) => path.includes('/tests/') && !path.endsWith('.test.ts'))
-  const path = [file, ...helpers].find((each) => texts[each]!.includes(names.at(-1)!)) ?? file
-  const text = texts[path]!
-  let offset = 0
-  for (const name of names) offset = Math.max(offset, text.indexOf(name, offset))
-  return { path, at: lineAt(text, offset) }
+  const place = findPlaces(file, (path) => texts[path])(names.join(': '))
+  return { path: place.file, at: place.line }
 }
 
 /** The page of a recorded run. It may run its own code, and reach nothing of this page. */

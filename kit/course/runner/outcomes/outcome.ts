@@ -392,3 +392,9 @@ export const NOT_RUN = 'did not run: the file is missing, or its process has cra
 export function wasNotRun(problem: TestFailure | undefined): boolean {
   return problem?.message.endsWith(NOT_RUN) ?? false
 }
+
+/** The problem of a test file in which there was an error that no test waited for. */
+export function escapedFailure(failure: TestFailure): TestFailure {
+  const thrown = `${failure.name}: ${failure.message}`
+  return { ...failure, message: `an error outside of any test: ${thrown}\nPerhaps an "await" is missing.` }
+}

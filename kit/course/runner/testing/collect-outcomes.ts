@@ -4,10 +4,12 @@
  * Everything that is not a clean end becomes a problem of the step it belongs to: a file that does not load, an error
  * that no test waited for, a process that died, code that never comes back. Silence is never a pass.
  */
+import { existsSync, readFileSync } from 'node:fs'
 import type { TestCase, TestModule, TestSuite } from 'vitest/node'
 import type { Lab, Step } from '../../catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '../outcomes/describe-test.ts'
 import {
+  escapedFailure,
   NOT_RUN,
   type Printed,
   readNotImplemented,
@@ -28,6 +30,8 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
   const ended = new Map<string, { tests: TestOutcome[]; problem?: TestFailure | undefined }>()
   /** By test file: the last output that its worker has sent. A file that fails as a whole has no other. */
   const lastPrinted = new Map<string, Printed>()
+  /** The test files of the present run. */
+  let chosen = [...order.keys()]
   let tests = 0
   let changed: (lab: Lab, step: Step, testsDone: number) => void = () => {}
   const sign = (moduleId: string) => {
@@ -49,7 +53,7 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
       if (!lab || ended.has(module.moduleId)) return
       const error = module.errors()[0]
       const problem = error ? describeError(root, lab, error) : failedPreparation(root, lab, module)
-      const placeOf = findPlaces(root, module.moduleId)
+      const placeOf = placesIn(root, module.moduleId)
       ended.set(module.moduleId, {
         tests: [...module.children.allTests()].map((test) => ({
           ...describeTest(root, lab, test),
@@ -64,7 +68,8 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
 
   return {
     reporter,
-    begin(onChange: typeof changed) {
+    begin(paths: readonly string[], onChange: typeof changed) {
+      chosen = [...paths]
       ended.clear()
       lastPrinted.clear()
       tests = 0
@@ -82,15 +87,13 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
     escaped(errors: readonly unknown[]): { lab: Lab; step: Step }[] {
       const changedSteps = new Set<{ lab: Lab; step: Step }>()
       for (const error of errors as (VitestError & { VITEST_TEST_PATH?: string })[]) {
-        const path = error.VITEST_TEST_PATH ?? [...order.keys()][0]!
+        const path = error.VITEST_TEST_PATH ?? chosen[0]!
         const file = ended.get(path)
         const item = order.get(path)
         if (!file || !item || file.problem) continue
         const failure = describeError(root, item.lab, error)
         if (readNotImplemented(failure)) continue
-        const thrown = `${failure.name}: ${failure.message}`
-        const message = `an error outside of any test: ${thrown}\nPerhaps an "await" is missing.`
-        file.problem = { ...failure, message }
+        file.problem = escapedFailure(failure)
         changedSteps.add(item)
       }
       return [...changedSteps]
@@ -104,18 +107,23 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
     notePrinted: (file: string, printed: Printed) => void lastPrinted.set(file, printed),
     /** Gives up a file whose code does not come back. */
     giveUp(file: string, problem: TestFailure) {
-      const test = problem.during === undefined ? undefined : findPlaces(root, file)(problem.during)
+      const test = problem.during === undefined ? undefined : placesIn(root, file)(problem.during)
       ended.set(file, { tests: [], problem: { ...problem, test, printed: lastPrinted.get(file) } })
     },
     /** A file that Vitest never ended (it does not exist, or its process died) is a problem, not a pass. */
     endMissingModules() {
-      for (const path of order.keys()) {
+      for (const path of chosen) {
         if (ended.has(path)) continue
         const message = `${path.slice(root.length + 1)} ${NOT_RUN}`
         ended.set(path, { tests: [], problem: { name: 'Error', message } })
       }
     },
   }
+}
+
+function placesIn(root: string, testFile: string): ReturnType<typeof findPlaces> {
+  const read = (path: string) => (existsSync(`${root}/${path}`) ? readFileSync(`${root}/${path}`, 'utf8') : undefined)
+  return findPlaces(testFile.slice(root.length + 1), read)
 }
 
 /**

@@ -37,6 +37,8 @@ export interface ProjectOptions {
    * before.
    */
   readonly cleanUp?: string | undefined
+  /** Flags of Node for the threads in which the tests run. */
+  readonly nodeFlags?: readonly string[] | undefined
   /** Vitest itself reports the results, and not the lab runner. Only then do the learner's own test files run. */
   readonly isPlainVitest?: boolean | undefined
 }
@@ -64,12 +66,15 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
     return {
       extends: false,
       root,
+      // An unused import is dropped, as in a page, in a cluster and in the checker. Our tsconfig.json would keep it.
+      oxc: { typescript: { onlyRemoveTypeImports: false } },
       plugins: [...plugins, learnersFiles(String(lab.number), root, only, replaced, prepare)],
       test: {
         name: whole?.id ?? lab.name,
         include: [...tests.map(({ path }) => path), ...ownTests],
         // Quicker to start than processes, by a third of the learner's waiting time.
         pool: options.pool ?? 'threads',
+        execArgv: [...(options.nodeFlags ?? [])],
         isolate: cleanUp === undefined,
         ...NO_MODULE_CACHE,
         setupFiles: [

@@ -56,7 +56,8 @@ const LOOK_EVERY_MS = 250
 const OUT_OF_MEMORY =
   'The tests ran out of memory. Look for a list or a map that your code adds to again and again, and never shortens.'
 
-export interface RunnerOptions extends Pick<ProjectOptions, 'plugins' | 'watchesLoops' | 'testTimeoutMs' | 'cleanUp'> {
+export interface RunnerOptions
+  extends Pick<ProjectOptions, 'plugins' | 'watchesLoops' | 'testTimeoutMs' | 'cleanUp' | 'nodeFlags'> {
   readonly root?: string
   /**
    * A learner's endless loop blocks its process, and no timer in there can end it: the runner gives up after this long.
@@ -97,9 +98,11 @@ export async function createLabRunner(
   // Where loops are watched, a learner waits. A debugger must attach to each thread as it starts.
   const isAwaited = projectOptions.watchesLoops && !IS_DEBUGGED
   const onOutOfMemory = (file: string) => collector.giveUp(file, { name: 'Error', message: OUT_OF_MEMORY })
-  const pool = isAwaited
-    ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread, onOutOfMemory)
-    : undefined
+  const sharesThreads = projectOptions.cleanUp !== undefined
+  const pool =
+    isAwaited || sharesThreads
+      ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread, onOutOfMemory)
+      : undefined
   const vitest = await createVitest(
     {
       config: false,
@@ -137,7 +140,7 @@ export async function createLabRunner(
         selection.map(({ lab, steps }) => ({ lab, steps: chosenOf(steps) })),
       )
       replaceTexts(trial?.texts ?? new Map())
-      pool?.beginRun(areThreadsClean && (replaced.size > 0 || trial?.titles !== undefined))
+      pool?.beginRun(areThreadsClean && (sharesThreads || replaced.size > 0 || trial?.titles !== undefined))
       vitest.provide('stopsAtFailure', trial?.stopsAtFailure ?? false)
       const run = startRun(vitest, collector, tests, events, stuckAfterMs, trial?.titles)
       stop = () => {
@@ -235,7 +238,7 @@ function startRun(
     if (now - lastSignMs >= stuckAfterMs) force()
   }
 
-  collector.begin((lab, step, done) => {
+  collector.begin([...order.keys()], (lab, step, done) => {
     lastSignMs = clock.now()
     if (!stopped) events.progress?.(lab, step, done)
     // A file that has ended with an endless loop must not be reported as an ordinary failure.

@@ -1,15 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
-import { writeFiles } from '#kit/system/file-tree.ts'
-import { withSlashes } from '#loading/component-sources.ts'
+import { expect, it } from 'vitest'
 import { findPlaces } from './test-place.ts'
 
-const root = withSlashes(mkdtempSync(join(tmpdir(), 'test-place-')))
-afterAll(() => rmSync(root, { recursive: true }))
-
-writeFiles(root, [
+const files = new Map([
   ['step.test.ts', "import { stages } from './small/stages.ts'\n\nit('is written here')\n"],
   ['small/stages.ts', "import {\n  scenes,\n} from './scenes.ts'\n"],
   [
@@ -18,6 +10,7 @@ writeFiles(root, [
   ],
   ['other/scenes.ts', "title: 'belongs to another step'"],
 ])
+const read = (path: string) => files.get(path)
 
 it.each([
   ['is written here', 'step.test.ts', 3],
@@ -25,9 +18,9 @@ it.each([
   ["Stage 2 of 2, ends: a pod's end", 'small/scenes.ts', 4],
   ['Stage 2 of 2, ends: belongs to another step', 'step.test.ts', 1],
 ])('finds "%s" in %s, line %i', (title, file, line) => {
-  expect(findPlaces(root, `${root}/step.test.ts`)(title)).toEqual({ file, line, column: 1 })
+  expect(findPlaces('step.test.ts', read)(title)).toEqual({ file, line, column: 1 })
 })
 
 it('names the first line of a test file that is not on the disk', () => {
-  expect(findPlaces(root, `${root}/hidden.test.ts`)('a test')).toEqual({ file: 'hidden.test.ts', line: 1, column: 1 })
+  expect(findPlaces('hidden.test.ts', read)('a test')).toEqual({ file: 'hidden.test.ts', line: 1, column: 1 })
 })

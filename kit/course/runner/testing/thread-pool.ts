@@ -7,6 +7,7 @@
  * each trial depends on the result of the one before, so it cannot be queued in advance.
  *
  * Guarantee: the first run on the learner's code always gets new threads. With -t, that is the run that lists the tests.
+ * The checker's threads never load that code, so they serve all runs of a judge.
  */
 import {
   type PoolOptions,
