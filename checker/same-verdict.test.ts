@@ -10,38 +10,27 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
-import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
-import { passedParts } from '#course/runner/outcomes/outcome.ts'
-import { runPartTrials } from '#course/runner/parts/part-trials.ts'
+import { describe, expect, it } from 'vitest'
+import { type Lab, readCatalog } from '#course/catalog.ts'
 import { importWarnings } from '#course/runner/session/import-warnings.ts'
-import { judgeSteps } from '#course/runner/session/judge-steps.ts'
-import { createLabRunner } from '#course/runner/testing/run-labs.ts'
 import { parseOwnFile } from '#course/stubs/declarations.ts'
 import { generateStub, type Task } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { readFiles, writeFiles } from '#kit/system/file-tree.ts'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import { createRandom } from '#simulators/random.ts'
 import { sample } from '#testing/sampling.ts'
-import { judgeSubmission } from './judge/judge-submission.ts'
-import { createPristineTree, readKitParts } from './judge/pristine-tree.ts'
-import { processIsolation } from './judge/sandbox/isolate.ts'
-import type { StepGrade } from './shared/results.ts'
+import { copyOfKit } from './judge/verdicts.fixture.ts'
 
 const STUDENTS = 200
-const BOUNDS = { timeoutMs: 900_000, stuckAfterMs: 60_000, outputBytes: 16_000_000 }
 /** What a student has put into the body of a function. */
 const BODIES = { todo: '{\n// TODO\n}', throws: "{ throw new Error('wrong') }", syntax: '{ for (const each of }' }
 type Work = 'right' | 'stub' | keyof typeof BODIES
 
 const catalog = readCatalog()
-const kit = readKitParts(repositoryRoot)
-const { root, remove } = createPristineTree(kit, { labs: new Map() })
-afterAll(remove)
+const { kit, root, srcOf, inChecker, inTerminal } = copyOfKit()
 
 const read = (file: string) => readFileSync(join(root, file), 'utf8')
-const srcOf = (lab: Lab) => join(root, 'labs', lab.name, 'src')
 const partsOf = (lab: Lab) => kit.stubs.get(lab.name)!.tasks.filter(({ isChore }) => !isChore)
 
 function writeLab(lab: Lab, workOf: (part: Task) => Work): void {
@@ -84,27 +73,6 @@ function reformat(lab: Lab): void {
     cwd: srcOf(lab),
     stdio: 'pipe',
   })
-}
-
-async function inChecker(lab: Lab, step: Step) {
-  const submission = { labs: new Map([[lab.name, readFiles(srcOf(lab))]]) }
-  const options = { parts: kit, isolation: processIsolation, bounds: BOUNDS, partial: [step.id] }
-  const grades: StepGrade[] = []
-  await judgeSubmission(submission, [{ ...lab, steps: [step] }], options, ({ steps }) => grades.push(...steps))
-  const { points, parts = [], otherFault, doubt } = grades[0]!
-  return { points, right: parts.filter(({ passed }) => passed).map(({ name }) => name), otherFault, doubt }
-}
-
-async function inTerminal(lab: Lab, step: Step) {
-  const runner = await createLabRunner([{ lab, steps: [step] }], { root, watchesLoops: true })
-  try {
-    const outcome = (await judgeSteps(root, runner, [step]))[0]!
-    if (outcome.status === 'passed') return { points: step.points, right: [], otherFault: outcome.otherFault }
-    const right = passedParts({ ...outcome, ...(await runPartTrials(root, runner, outcome)) })
-    return { points: 0, right: right.map(({ symbol }) => symbol) }
-  } finally {
-    await runner.close()
-  }
 }
 
 const seeds = Array.from({ length: STUDENTS }, (_, index) => index + 1)

@@ -17,6 +17,8 @@ export const ROOT = '/kit-in-page'
 /** The folder with replacements for Node's modules that a browser lacks. */
 const STAND_INS = 'kit/pages/linker/node/'
 
+const OWN_FILE = /^labs\/[^/]+\/src\//
+
 /** @param module `node:fs/promises` */
 export function standInFor(module: string): string {
   return `${STAND_INS}${module.slice('node:'.length).replaceAll('/', '-')}.ts`
@@ -60,6 +62,13 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
     return text
   }
   const importModule = (path: string) => (LOADED_WHEN_USED.has(path) ? loadWhenUsed(() => load(path)) : load(path))
+  /** The kit may import a module that it never uses in a page. For a learner's file, that cannot be known. */
+  const importForLearner = (path: string, importer: string) => {
+    const isFile = /^(kit|extras|labs|solutions)\//.test(path) && !path.startsWith(STAND_INS)
+    if (isFile) return importModule(path)
+    if (!code.has(path)) throw new Error(cannotRun(importer, nameOf(path)))
+    return path.startsWith(STAND_INS) ? withAllNames(importModule(path) as object, path) : importModule(path)
+  }
   const load = (path: string): unknown => {
     const known = loaded.get(path)
     if (known?.running) throw new StillLoading(known.running)
@@ -81,7 +90,8 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
   const runModule = (path: string, text: string, module: Loaded): void => {
     const url = `file://${ROOT}/${path}`
     const awaits = text.startsWith(AWAITS_AT_TOP)
-    const require = Object.assign((specifier: string) => importModule(place(specifier, path)), { later: whenLoaded })
+    const importPath = OWN_FILE.test(path) ? importForLearner : importModule
+    const require = Object.assign((name: string) => importPath(place(name, path), path), { later: whenLoaded })
     // On one line with the text's first, so that stacks show the lines of the file.
     const body = `(${awaits ? 'async ' : ''}function (require, module, exports, $meta) {${text}\n})`
     const run = compile(body, url, path)
@@ -158,11 +168,33 @@ function absent(path: string): unknown {
   if (/^(kit|extras|labs)\//.test(path) && !path.startsWith(STAND_INS)) {
     throw new Error(`This page does not have ${path}.`)
   }
-  const missing = (name: string | symbol) => {
-    if (typeof name === 'symbol' || name === '__esModule' || name === 'then') return undefined
-    return function absentInBrowsers() {
-      throw new Error(`${name} of ${path.replace(STAND_INS, 'node:').replace(/\.ts$/, '')} is not in browsers.`)
-    }
+  return new Proxy({}, { get: (_, name) => absentExport(name, path) })
+}
+
+/** A stand-in has only the exports that the kit uses. The others say so when they are called. */
+function withAllNames(standIn: object, path: string): object {
+  const module: object = new Proxy(standIn, {
+    get(_, name) {
+      if (name in standIn) return Reflect.get(standIn, name)
+      return name === 'default' ? module : absentExport(name, path)
+    },
+  })
+  return module
+}
+
+function absentExport(name: string | symbol, path: string): (() => never) | undefined {
+  if (typeof name === 'symbol' || name === '__esModule' || name === 'then') return undefined
+  return function absentInBrowsers() {
+    throw new Error(`${name} of ${nameOf(path)} is not in browsers.`)
   }
-  return new Proxy({}, { get: (_, name) => missing(name) })
+}
+
+function cannotRun(importer: string, module: string): string {
+  return `This page cannot run ${importer}, because ${module} is not in browsers. Do without it, or use a terminal.`
+}
+
+/** The reverse of `standInFor`. Other paths stay as they are. */
+function nameOf(path: string): string {
+  if (!path.startsWith(STAND_INS)) return path
+  return `node:${path.slice(STAND_INS.length).replace(/\.ts$/, '').replaceAll('-', '/')}`
 }
