@@ -51,9 +51,10 @@
  * `--overrides FILE`: a YAML file with your decisions, such as extra points and late days. The default is
  * overrides.yaml in the folder of results.
  *
- * `--trust`: run the submitted code without a sandbox, as your user. Use it only for people whom you trust. By default,
- * the code runs in Docker containers, or in Linux namespaces if there is no Docker engine. Where there is neither,
- * only the labs of this kit, the sample class and the formats of autograders are graded without this option.
+ * `--trust`: run the submitted code without a sandbox, as your user. Node's permission model stops accidents, but no
+ * attack, so use it only for people whom you trust. By default, the code runs in Docker containers, or in Linux
+ * namespaces if there is no Docker engine. Where there is neither, only the labs of this kit, the sample class and the
+ * formats of autograders are graded without this option.
  *
  * `--on-cluster`: let the pods of a Kubernetes cluster judge the submissions. `--kubeconfig FILE` names the cluster;
  * the default is $KUBECONFIG, or the cluster of `npm start`. `--workers 10` is the number of pods at a time.

@@ -1,7 +1,7 @@
 /**
  * The ways to isolate a submission's code from the grader's machine.
  *
- * `process` isolates nothing: the code has all rights of the user. Use it only for code that you trust.
+ * `process` isolates nothing: it only guards the user's files against accidents. Use it only for code that you trust.
  */
 import type { IsolationName } from '../../shared/results.ts'
 import { removeContainersOf, startContainer } from './docker.ts'

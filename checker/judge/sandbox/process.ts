@@ -1,8 +1,9 @@
 /**
- * A plain process: a process group of its own, and an empty environment. It keeps accidents from the judge,
- * and is no wall against malice: the code can read and write what the user can.
+ * A plain process: a process group of its own, and an empty environment. Node's permission model lets it read only its
+ * program, and write only to its pipes. That stops accidents, but is no wall against malice, as Node's manual says, too.
  */
 import { spawn } from 'node:child_process'
+import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { killGroup, OWN_GROUP } from '#kit/system/processes.ts'
 import { PROGRAM } from '../rpc/program-name.ts'
@@ -10,8 +11,13 @@ import { activityOf } from './activity.ts'
 import { listenTo } from './output.ts'
 import { MEMORY_FLAG, type Sandbox, type SandboxPlace } from './sandbox.ts'
 
-export function startProcess({ program, pipes }: SandboxPlace): Sandbox {
-  const child = spawn(process.execPath, [MEMORY_FLAG, join(program, PROGRAM), pipes], {
+export function startProcess(place: SandboxPlace): Sandbox {
+  // Node compares the paths as texts. The temporary folder is behind a link on macOS, and may have a short name on Windows.
+  const program = realpathSync.native(place.program)
+  const pipes = realpathSync.native(place.pipes)
+  // Only the bundler has packages. It must start esbuild, and runs none of the submission's code.
+  const permissions = place.packages ? [] : permissionFlags([program, pipes], pipes)
+  const child = spawn(process.execPath, [MEMORY_FLAG, ...permissions, join(program, PROGRAM), pipes], {
     cwd: program,
     ...OWN_GROUP,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -19,4 +25,8 @@ export function startProcess({ program, pipes }: SandboxPlace): Sandbox {
   })
   const kill = () => killGroup(child)
   return { kill, ended: listenTo(child, kill), activity: () => activityOf(child.pid) }
+}
+
+export function permissionFlags(readable: readonly string[], writable: string): string[] {
+  return ['--permission', ...readable.map((path) => `--allow-fs-read=${path}`), `--allow-fs-write=${writable}`]
 }

@@ -1,5 +1,5 @@
 /** The walls between a submission and the grader, each with what would get through without it. docs/security.md lists them. */
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -51,6 +51,21 @@ describe('the text of a submission', () => {
   it('may do everything else', () => {
     const text = "import { a } from './a.ts'\nconst b = await import('./b.ts')\nrequire(a > b, 'a is larger')\n"
     expect(plainSource('queue.ts', text)).toBe(text)
+  })
+})
+
+describe('a plain process', () => {
+  it('writes nothing outside its pipes, also if its folder is behind a link', async () => {
+    const outside = join(place, 'notes.txt')
+    const program = `import { writeFileSync } from 'node:fs'
+let answer = 'written'
+try { writeFileSync(${JSON.stringify(outside)}, '') } catch (error) { answer = error.code }
+writeFileSync(process.argv[2] + '/to-judge', answer)`
+    writeFiles(join(place, 'real', 'program'), { [PROGRAM]: program })
+    symlinkSync(join(place, 'real'), join(place, 'link'))
+    const where = { program: join(place, 'link', 'program'), owner: 'link' }
+    expect(await readAnswer(startProcess, where, 1_000)).toBe('ERR_ACCESS_DENIED')
+    expect(existsSync(outside)).toBe(false)
   })
 })
 
