@@ -1,7 +1,8 @@
 /**
  * The program that judges: `judge-lab.ts steps 3 20000 docker 3.2 3.4` judges these steps of lab 3, and writes one line of JSON for each to
- * file descriptor 3 as soon as it is known. The second number is how many milliseconds the code may take for an answer. With `parts` in
- * the place of `steps`, it finds the right parts of steps that it has judged before.
+ * file descriptor 3 as soon as it is known. The second number is how many milliseconds the code may take for an answer.
+ * With `--parts=3.2`, it then finds the right parts of that step, if the step fails. With `parts` in the place of `steps`,
+ * it does only that, for steps that it has judged before.
  * `--tutorial FILE` names the bundle of a `TutorialJudge`.
  *
  * Of a lab that is judged over RPC, it never loads a submitted file: the tests get modules that ask a sandbox.
@@ -34,9 +35,10 @@ import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts
 import { reachVerdicts, type Verdict } from '#course/runner/verdict/verdict.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readFiles } from '#kit/system/file-tree.ts'
-import type { GradeStatus, JudgedStep } from '../shared/results.ts'
+import type { GradeStatus, JudgedPart, JudgedStep } from '../shared/results.ts'
 import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'
+import { mayHaveRightParts } from './judge.ts'
 import { judgeParts } from './judge-parts.ts'
 import { migrateSubmission } from './migrate-submission.ts'
 import { findMinified } from './minified.ts'
@@ -44,7 +46,7 @@ import { findReaches } from './reaches.ts'
 import { isJudgedOverRpc } from './rpc/labs.ts'
 import { isolationNamed } from './sandbox/isolate.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
-import { type Bench, runTrial, type Sandboxed, withSandboxes } from './test-bench.ts'
+import { openBench, runTrial, type Sandboxed, withSandboxes } from './test-bench.ts'
 import type { TutorialJudge } from './tutorial-judge.ts'
 
 const REPORT = 3
@@ -54,8 +56,11 @@ const SEED_SHARE = 0.2
 const SEED_SHARE_OF_SIMULATIONS = 0.1
 const NOT_MIXED = 'The mistake may be in the code of another step, because our code could not be put in its place'
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { tutorial: { type: 'string' } } })
-const { tutorial } = values
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { tutorial: { type: 'string' }, parts: { type: 'string', multiple: true } },
+})
+const { tutorial, parts: withParts = [] } = values
 const [job, number, answerWithin, isolation, ...stepIds] = positionals
 const known = readCatalog().find((each) => each.number === Number(number))
 if (!known) throw new Error(`there is no lab ${number}`)
@@ -89,12 +94,13 @@ const code: LabCode = {
   // The submission cannot know the names of our helpers.
   suffix: `$${randomBytes(8).toString('hex')}`,
 }
-const bench: Bench = { lab, own, code, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) }
+const bench = openBench({ lab, own, code, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) })
 /** What is known about each small component that has been judged. */
 const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly tests: readonly TestOutcome[] }>()
 
 setInterval(tellTime, TELL_TIME_EVERY_MS).unref()
-await (job === 'steps' ? judgeSteps() : tellParts()).catch(tellNoSandbox)
+await (job === 'steps' ? judgeSteps() : tellParts(begun)).catch(tellNoSandbox)
+await bench.close()
 tellTime()
 // Whoever started this process group ends what a submission may have left running in it.
 process.exit(0)
@@ -127,14 +133,24 @@ async function judgeSteps(): Promise<void> {
   // The rest comes last, so that it takes no time from a step with points. A failure here costs no step.
   await tellProgress().catch(console.error)
   await tellOtherFaults(passedAlone).catch(console.error)
+  const failed = verdicts.filter(({ outcome }) => mayHaveRightParts(describe(outcome))).map(({ first }) => first.step)
+  await tellParts(
+    failed.filter(({ id }) => withParts.includes(id)),
+    verdicts,
+  ).catch(console.error)
 }
 
 function isFinished(step: Step): boolean {
   return parts.every((part) => part.written || part.step !== visibleIdOf(step.id))
 }
 
-async function tellParts(): Promise<void> {
-  for (const step of begun) tell({ parts: await judgeParts(bench, parts, step) })
+async function tellParts(chosen: readonly Step[], verdicts: readonly Verdict[] = []): Promise<void> {
+  const partsByStep: Record<string, JudgedPart[]> = {}
+  for (const step of chosen) {
+    const verdict = verdicts.find(({ first }) => first.step === step)
+    partsByStep[step.id] = await judgeParts(bench, parts, step, verdict)
+    tell({ parts: partsByStep })
+  }
 }
 
 function tellNoSandbox(error: Error): never {

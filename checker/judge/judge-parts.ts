@@ -7,16 +7,25 @@
  */
 import { quickTests, type Step } from '#course/catalog.ts'
 import { hasPassed, type Part, ranOutOfTime } from '#course/runner/outcomes/outcome.ts'
-import { codeOfParts, isPresent } from '#course/runner/parts/judged-code.ts'
+import { codeOfParts, codeOfStepAlone, isPresent, type LabCode } from '#course/runner/parts/judged-code.ts'
 import { usesOwnState } from '#course/runner/parts/own-state.ts'
 import { findRightParts } from '#course/runner/parts/right-parts.ts'
 import { type LabPart, partsOfStep } from '#course/runner/parts/written-parts.ts'
+import type { Verdict } from '#course/runner/verdict/verdict.ts'
 import type { JudgedPart, PartDoubt } from '../shared/results.ts'
 import { visibleIdOf } from './hidden-tests.ts'
 import { type Bench, runTrial } from './test-bench.ts'
 
-/** @param labParts as the submission has them */
-export async function judgeParts(bench: Bench, labParts: readonly LabPart[], step: Step): Promise<JudgedPart[]> {
+/**
+ * @param labParts as the submission has them
+ * @param verdict of this step, if this process has reached it
+ */
+export async function judgeParts(
+  bench: Bench,
+  labParts: readonly LabPart[],
+  step: Step,
+  verdict?: Verdict,
+): Promise<JudgedPart[]> {
   const { lab, code } = bench
   const id = visibleIdOf(step.id)
   const isChore = (symbol: string) =>
@@ -26,6 +35,7 @@ export async function judgeParts(bench: Bench, labParts: readonly LabPart[], ste
   const candidates = parts.length > 1 ? parts.filter((part) => part.written && isPresent(code, part)) : []
   const doubts = new Map<Part, PartDoubt>()
   const right = await findRightParts(candidates, async (own) => {
+    if (verdict && hasFailedAlready(code, verdict, own)) return false
     const result = await tryParts(bench, step, own)
     if (own.length === 1 && result !== 'passed' && result !== 'failed') doubts.set(own[0]!, result)
     return result === 'passed'
@@ -45,6 +55,18 @@ export async function judgeParts(bench: Bench, labParts: readonly LabPart[], ste
       ...(doubt && { doubt }),
     }
   })
+}
+
+/** The trial of all parts together often has the same code as the step's last run, in which a quick test has failed. */
+function hasFailedAlready(code: LabCode, { first, second, mayBeOtherFault }: Verdict, own: readonly Part[]): boolean {
+  const { step, tests, ending, slowTestsWait } = second ?? first
+  const hasRunOnlyQuickTests = slowTestsWait || quickTests(step).length === step.tests.length
+  if (!mayBeOtherFault || !hasRunOnlyQuickTests || ending || own.length === 1) return false
+  const id = visibleIdOf(step.id)
+  const ofTrial = codeOfParts(code, id, own)
+  const ofRun = codeOfStepAlone(code, id)
+  const isSame = ofTrial && [...ofTrial].every(([path, text]) => text === (ofRun?.get(path) ?? code.read(path)))
+  return isSame === true && tests.some(({ state }) => state === 'failed')
 }
 
 async function tryParts(bench: Bench, step: Step, own: readonly Part[]): Promise<'passed' | 'failed' | PartDoubt> {

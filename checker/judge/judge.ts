@@ -29,7 +29,10 @@ export async function judgeLab(
   partial: readonly string[] = [],
   tutorialJudge?: string,
 ): Promise<LabGrade> {
-  const options = tutorialJudge ? ['--tutorial', bundleOf(tutorialJudge)] : []
+  const options = [
+    ...(tutorialJudge ? ['--tutorial', bundleOf(tutorialJudge)] : []),
+    ...lab.steps.filter(({ id }) => partial.includes(id)).map(({ id }) => `--parts=${id}`),
+  ]
   const run = async (job: 'steps' | 'parts', ids: readonly string[], seed = bounds.seed) => {
     const args = [JUDGE, job, String(lab.number), String(bounds.stuckAfterMs), isolation.name, ...ids, ...options]
     const execution = await runJudge(folder, args, { ...bounds, seed })
@@ -49,19 +52,19 @@ export async function judgeLab(
     throw new Error(`the judge failed: ${causeIn(execution.output).slice(-MAX_FAILURE)}`)
   }
   const grade = gradeLab(lab, report, execution)
+  // If the time has not sufficed, a step's parts get the whole limit, so that one step takes none from another.
+  const partsOf = async ({ step }: StepGrade) =>
+    report.parts?.[step] ?? (await run('parts', [step], execution.seed)).report.parts?.[step] ?? []
   const steps: StepGrade[] = []
   for (const step of grade.steps) {
-    // The parts of each step have the whole time limit, so that one step takes none from another.
     const isWanted = partial.includes(step.step) && mayHaveRightParts(step) && !bounds.signal?.aborted
-    steps.push(
-      isWanted ? { ...step, parts: (await run('parts', [step.step], execution.seed)).report.parts ?? [] } : step,
-    )
+    steps.push(isWanted ? { ...step, parts: await partsOf(step) } : step)
   }
   return { ...grade, steps, sandbox: isolation.name }
 }
 
 /** Whether the code of a step is at fault. After a time-out, that is not known. */
-function mayHaveRightParts({ status }: StepGrade): boolean {
+export function mayHaveRightParts({ status }: Pick<JudgedStep, 'status'>): boolean {
   return ['begun', 'wrong', 'broken', 'output', 'memory'].includes(status)
 }
 
@@ -113,8 +116,8 @@ export interface Report {
   readonly addedFields?: Readonly<Record<string, object>>
   /** By the id of a step that passes only with our code for the other steps. */
   readonly otherFaults?: Readonly<Record<string, string>>
-  /** Of the one step whose parts were judged. */
-  readonly parts?: readonly JudgedPart[]
+  /** By the id of a step whose parts were judged. */
+  readonly parts?: Readonly<Record<string, readonly JudgedPart[]>>
   /** Why no sandbox could be started. */
   readonly noSandbox?: string
 }

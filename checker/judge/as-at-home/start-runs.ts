@@ -2,8 +2,8 @@
 import { chmodSync, existsSync, linkSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { filesLoadedBy } from '#course/runner/verdict/loaded-files.ts'
-import { bundleInSandbox, type Workplace } from '../rpc/make-program.ts'
 import { PROGRAM } from '../rpc/program-name.ts'
+import type { Workplace } from '../rpc/start-rpc.ts'
 import type { Isolation } from '../sandbox/isolate.ts'
 import { readAnswer } from '../sandbox/read-answer.ts'
 import { NoSandbox, type SandboxPlace } from '../sandbox/sandbox.ts'
@@ -30,7 +30,7 @@ export function startRuns(
   const { place, owner } = workplace
   let bundled: Promise<void> | undefined
   return async (test) => {
-    bundled ??= bundleTests(workplace, start, tests)
+    bundled ??= bundleTests(workplace, tests)
     await bundled
     const program = mkdtempSync(join(place, 'tests-'))
     chmodSync(program, 0o755)
@@ -53,8 +53,7 @@ export function startRuns(
   }
 }
 
-async function bundleTests(workplace: Workplace, start: Isolation['start'], tests: readonly string[]): Promise<void> {
-  const { root, lab, place } = workplace
+async function bundleTests({ root, lab, place, bundler }: Workplace, tests: readonly string[]): Promise<void> {
   // The submission's imports must not decide which files the bundler can read.
   const read = (path: string) => (path.startsWith(`labs/${lab}/src/`) ? '' : readFileSync(join(root, path), 'utf8'))
   const files = [...filesLoadedBy([RUNNER, ...tests], read)].filter((path) => existsSync(join(root, path)))
@@ -64,7 +63,7 @@ async function bundleTests(workplace: Workplace, start: Isolation['start'], test
     `const loaders = { ${loaders.join(', ')} }`,
     'export const run = (test) => runTests(test, loaders[test])',
   ]
-  const { code } = await bundleInSandbox(workplace, start, { entry: entry.join('\n'), files, hasSourceMap: false })
+  const { code } = await bundler.bundle({ entry: entry.join('\n'), files, hasSourceMap: false })
   writeFileSync(join(place, TESTS), code)
 }
 

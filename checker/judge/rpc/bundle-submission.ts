@@ -2,7 +2,7 @@
  * A program for a sandbox that bundles a submission's component into one file: the learner's files, the given code that they use, and
  * the driver or the tests. esbuild only reads the learner's code and does not run it.
  *
- * It reads the folder `tree`, which `make-program.ts` has filled with the files for this submission. In a sandbox, there is nothing else to
+ * It reads the folder `tree`, which `bundler.ts` fills before each request. In a sandbox, there is nothing else to
  * read. Without a sandbox, only the checks below protect other files.
  *
  * A learner's file can import other files of the learner, the component's given code, `#kit/…` and Node's own modules. Any other import, such as a
@@ -20,18 +20,17 @@ import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
 import { withThrowingAssignments } from './constant-assignments.ts'
-import { sendAnswer } from './pipe.ts'
-import { type Bundle, ENTRY, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
+import { openPipe } from './pipe.ts'
+import { type Bundle, ENTRY, LAB_FILE, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
 import { throwingModule } from './throwing-module.ts'
 
 const [, program = '', pipes = ''] = process.argv
 const tree = join(dirname(realpathSync(program)), TREE)
-const [lab = ''] = readdirSync(join(tree, 'labs'))
+const lab = readFileSync(join(tree, LAB_FILE), 'utf8')
 const component = Object.entries(LAB_OF).find(([, folder]) => folder === lab)?.[0]
 const src = join(tree, 'labs', lab, 'src')
 const rpcFolder = join(tree, 'checker/judge/rpc')
 const packages = join(createRequire(realpathSync(program)).resolve('esbuild/package.json'), '../..')
-const { hasSourceMap } = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as { hasSourceMap: boolean }
 /** Files that do not parse, with the reason. */
 const broken = new Map<string, { readonly text: string; readonly line: number; readonly column: number }>()
 /** The new texts of files that assign to a constant. */
@@ -41,6 +40,8 @@ const missing = new Map<string, readonly string[]>()
 const NO_EXPORT = /^No matching export in "(.+)" for import "(\w+)"$/
 
 async function bundleSubmission(): Promise<Bundle> {
+  const { hasSourceMap } = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as { hasSourceMap: boolean }
+  for (const repairs of [broken, rewritten, missing]) repairs.clear()
   for (;;) {
     try {
       const { text, files } = await bundle({
@@ -150,5 +151,9 @@ function isInside(folder: string, file: string): boolean {
   return path !== '' && !path.startsWith('..') && !path.includes(`..${sep}`)
 }
 
-sendAnswer(pipes, JSON.stringify(await bundleSubmission()))
+const pipe = openPipe(pipes, 'submission')
+while (pipe.receive() !== undefined) {
+  const answer = await bundleSubmission().catch((error: Error) => ({ error: error.message }))
+  pipe.send(JSON.stringify(answer))
+}
 process.exit(0)

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { chmodSync, closeSync, constants, mkdtempSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 
-const TO_SUBMISSION = 'to-submission'
+export const TO_SUBMISSION = 'to-submission'
 export const TO_JUDGE = 'to-judge'
 
 /** An empty line means that the other side has ended. The first newline ends a line that may be incomplete. */

@@ -7,6 +7,8 @@ export const PROGRAM_FOLDER = 'program'
 export const TREE = 'tree'
 /** In that folder: the module with which the bundle begins. */
 export const ENTRY = 'entry.js'
+/** In that folder: it has the name of the lab's folder. */
+export const LAB_FILE = 'lab.txt'
 
 export interface Bundle {
   readonly code: string

@@ -55,6 +55,7 @@ export class WatchedSandbox {
     this.#sandbox.kill()
     await this.#gone
     clearInterval(this.#timer)
+    if (this.#isInCall()) wakeJudge(this.#request.folder)
   }
 
   #check(): void {
