@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
-import { findNotBegun } from '#course/runner/parts/parts.ts'
 import { createResultCache } from '#course/runner/session/result-cache.ts'
 import { createSmallRepository, writeFiles } from '#tests/testing/small-repository.ts'
 import { judgeOwnLabs } from './own-labs.ts'
@@ -15,7 +14,7 @@ it('takes the pass of npm run lab for exactly this code, and does not blame code
 
   save(add)
   const passed = { lab, step: lab.steps[0]!, status: 'passed', tests: [], parts: [] } as const
-  createResultCache(root).write(lab, [passed, ...findNotBegun(root, lab)])
+  createResultCache(root).write(lab, [passed])
   expect(await judgeOwnLabs(root)).toMatchObject([{ state: 'right' }])
 
   save(`${add}// edited\n`)

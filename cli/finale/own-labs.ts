@@ -1,8 +1,8 @@
 /** Which of the learner's labs the finale can run: those that are begun, and fail no test. */
-import { type Lab, readCatalog } from '#course/catalog.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { inSuggestedOrder } from '#course/core.ts'
 import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
-import { editedFiles, writtenFunctions } from '#course/runner/parts/parts.ts'
+import { editedFiles, findNotBegun, writtenFunctions } from '#course/runner/parts/parts.ts'
 import { createResultCache } from '#course/runner/session/result-cache.ts'
 import { paint } from '#terminal/stdout-paint.ts'
 import { runTests } from '../own-code/run-tests.ts'
@@ -32,11 +32,14 @@ export async function judgeOwnLabs(root: string): Promise<OwnLab[]> {
  *
  * @param known what `npm run lab` has found with exactly this code
  */
-async function judge(root: string, lab: Lab, known: readonly StepOutcome[] | undefined): Promise<TestVerdict> {
+async function judge(root: string, lab: Lab, known: readonly StepOutcome[]): Promise<TestVerdict> {
+  const untouched = findNotBegun(root, lab).map(({ step }) => step)
+  const passed = known.filter((each) => each.status === 'passed' && !hasFailed(each)).map(({ step }) => step)
+  const begun = lab.steps.filter((step) => !untouched.includes(step))
   const small = lab.steps.filter(({ whole }) => whole).flatMap(({ files }) => files)
   const files = editedFiles(root, lab).filter((file) => {
     const path = file.slice(`labs/${lab.name}/src/`.length)
-    return !small.includes(path) && !(known && hasPassed(path, known))
+    return !small.includes(path) && !hasPassed(lab, path, begun, passed)
   })
   if (files.length === 0) return 'right'
   console.log(`Testing your code of lab ${lab.number} …`)
@@ -44,10 +47,9 @@ async function judge(root: string, lab: Lab, known: readonly StepOutcome[] | und
   return (await runTests({ lab: lab.number, files, screen })).verdict
 }
 
-/** Whether all begun steps of this file have passed. A helper file has none, and is tested with the steps that use it. */
-function hasPassed(path: string, outcomes: readonly StepOutcome[]): boolean {
-  const ofFile = outcomes.filter(({ step }) => step.files.includes(path))
-  const begun = ofFile.filter(({ status }) => status !== 'not begun')
-  const isTested = begun.length > 0 || ofFile.length === 0
-  return isTested && begun.every((outcome) => outcome.status === 'passed' && !hasFailed(outcome))
+/** Whether all begun steps of this file have passed. A helper file has no steps, and any of them may use it. */
+function hasPassed(lab: Lab, path: string, begun: readonly Step[], passed: readonly Step[]): boolean {
+  const isOfFile = ({ files }: Step) => files.includes(path)
+  const steps = lab.steps.some(isOfFile) ? begun.filter(isOfFile) : begun
+  return steps.length > 0 && steps.every((step) => passed.includes(step))
 }

@@ -50,7 +50,8 @@ export function createSmallRepository(withKit = true): SmallRepository {
   // The chapters of the lessons are about the real labs.
   const filter = (path: string) => path !== join(repositoryRoot, 'extras/lessons/chapters')
   for (const path of COPIED) {
-    if (withKit) cpSync(join(repositoryRoot, path), join(root, path), { recursive: true, filter })
+    if (withKit || path === 'package.json')
+      cpSync(join(repositoryRoot, path), join(root, path), { recursive: true, filter })
     else writeFiles(root, { [path.includes('.') ? path : `${path}/empty`]: '' })
   }
   writeFiles(root, {

@@ -44,10 +44,11 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
   for (const lab of labs) {
     const untouched = findNotBegun(root, lab)
     const begun = lab.steps.filter((step) => untouched.every((outcome) => outcome.step !== step))
-    const kept = begun.length === 0 ? undefined : cache.read(lab)
-    const isTooFew = runsAllTests && kept?.some(({ slowTestsWait }) => slowTestsWait)
-    known.set(lab, kept && !isTooFew ? kept : untouched)
-    if (known.get(lab)!.length < lab.steps.length) open.push({ lab, steps: begun })
+    const isEnough = ({ step, slowTestsWait }: StepOutcome) => begun.includes(step) && !(runsAllTests && slowTestsWait)
+    const kept = begun.length === 0 ? [] : cache.read(lab).filter(isEnough)
+    known.set(lab, [...untouched, ...kept])
+    const steps = begun.filter((step) => kept.every((outcome) => outcome.step !== step))
+    if (steps.length > 0) open.push({ lab, steps })
   }
   if (open.length > 0) {
     const line = createProgressLine(process.stdout)
@@ -67,7 +68,10 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
     }
     await runner.close()
     line.clear()
-    for (const { lab } of open) cache.write(lab, inOrder(lab, known.get(lab) ?? []))
+    for (const { lab, steps } of open) {
+      const tested = known.get(lab)!.filter(({ step }) => steps.includes(step))
+      cache.write(lab, tested)
+    }
   }
   for (const { lab, keepers } of records) for (const keep of keepers) keep(known.get(lab)!)
   return labs.flatMap((lab) => inOrder(lab, known.get(lab) ?? []))
