@@ -6,7 +6,7 @@
  */
 
 import { execFile, execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -121,6 +121,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
   it('leaves one server after two starts at once, also if a killed command has left its lock', async () => {
     const programs = join(folder, '.lab/incidents/programs/')
     const servers = () => execFileSync('ps', ['-eww', '-o', 'args='], { encoding: 'utf8' }).split(programs).length - 1
+    mkdirSync(join(folder, '.lab/incidents'), { recursive: true })
     writeFileSync(join(folder, '.lab/incidents', `.running-${2 ** 31 - 1}`), 'a killed command')
     await succeed('incident 1 --seed 5 & incident 3 --seed 5; wait $!')
     await expect.poll(servers).toBe(1)

@@ -34,7 +34,8 @@ export function diagnose(logs: readonly ComponentLog[], clusterName = 'default')
       if (component.program !== program) continue
       if (log.keepsExiting) return diagnoseExits(log, clusterName)
       const complaint = lastError(text)
-      if (complaint) return explainError(complaint, component.name) ?? quote(complaint, component.name, clusterName)
+      if (complaint)
+        return explainError(complaint, component.name, clusterName) ?? quote(complaint, component.name, clusterName)
     }
   }
   return undefined
@@ -46,7 +47,7 @@ export function diagnoseExits(
   clusterName: string,
 ): Diagnosis {
   const lines = lastLines(text)
-  const known = explainError(lastError(text) ?? lines.join('\n'), name)
+  const known = explainError(lastError(text) ?? lines.join('\n'), name, clusterName)
   const cause = [
     `${name} keeps exiting. The last time, it ${keepsExiting}. Its log ${lines.length > 0 ? 'ends with:' : 'is empty.'}`,
     ...lines.map((line) => `    ${line}`),
@@ -66,7 +67,7 @@ function seeLog(component: string, clusterName: string): string {
 type KnownCause = readonly [
   sign: RegExp,
   cause: (who: string, found: string) => string,
-  remedy: string | ((found: string) => string),
+  remedy: string | ((found: string, clusterName: string) => string),
 ]
 
 const KNOWN_CAUSES: readonly KnownCause[] = [
@@ -131,23 +132,26 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
 ]
 
 /** @param policies each as NAMESPACE/NAME, with spaces between them */
-function howToDeletePolicies(policies: string): string {
+function howToDeletePolicies(policies: string, clusterName: string): string {
   const commands = policies.split(' ').map((policy) => {
     const [namespace, name] = policy.split('/')
-    return `    kubectl delete networkpolicy ${name} -n ${namespace}`
+    return `    kubectl delete networkpolicy ${name} -n ${namespace} --context=brain-and-muscle-${clusterName}`
   })
   return ['Choose another --name. Or start this cluster without lab 6 in --small, and delete them:', ...commands].join(
     '\n',
   )
 }
 
-/** @param who met the error: "kube-apiserver" */
-export function explainError(message: string, who: string): Diagnosis | undefined {
+/**
+ * @param who met the error: "kube-apiserver"
+ * @param clusterName for hints at commands. Without it, they have a placeholder
+ */
+export function explainError(message: string, who: string, clusterName = 'NAME'): Diagnosis | undefined {
   for (const [sign, cause, remedy] of KNOWN_CAUSES) {
     const match = sign.exec(message)
     if (!match) continue
     const found = match[1] ?? ''
-    return { cause: cause(who, found), remedy: typeof remedy === 'string' ? remedy : remedy(found) }
+    return { cause: cause(who, found), remedy: typeof remedy === 'string' ? remedy : remedy(found, clusterName) }
   }
   return undefined
 }

@@ -89,7 +89,8 @@ it('a cluster keeps its encryption, and refuses starts that conflict with its da
 it('refuses the small proxy while a NetworkPolicy is stored, and says how to delete it', {
   timeout: 600_000,
 }, async () => {
-  const start = [...START, '--name', 'policies', '--etcd-members', '1']
+  const unneeded = 'kube-scheduler,kube-controller-manager,cloud-controller-manager,cluster-dns'
+  const start = [...START, '--name', 'policies', '--etcd-members', '1', '--without', unneeded]
   const stop = () => type(0, 'cluster', 'down', '--name', 'policies')
   onTestFinished(async () => void (await stop()))
   await type(0, ...start)
@@ -98,5 +99,7 @@ it('refuses the small proxy while a NetworkPolicy is stored, and says how to del
   await client.create(resources.networkPolicies, policy)
   client.close()
   await stop()
-  expect(await type(1, ...start, '--small', '6')).toContain('kubectl delete networkpolicy deny -n default')
+  expect(await type(1, ...start, '--small', '6')).toContain(
+    'kubectl delete networkpolicy deny -n default --context=brain-and-muscle-policies',
+  )
 })
