@@ -143,6 +143,21 @@ describe('a real timer', () => {
     expect(said).toMatch(/`setTimeout` uses real time.*await pause\(clock, ms, signal\)/)
   })
 
+  it.each([
+    [
+      "import { setTimeout as delay } from 'node:timers/promises'",
+      'await delay(1)',
+      '`setTimeout` of node:timers/promises',
+    ],
+    ["import timers from 'timers'", 'timers.setInterval(go, 1)', '`setInterval` of node:timers'],
+    ['', 'console.log(Temporal.Now.instant())', '`Temporal.Now.instant`'],
+    ['', 'console.log(new Date(), new Date(0))', '`new Date()`'],
+  ])('is named in each of its forms: %s %s', (imports, call, name) => {
+    const text = `${imports}\nexport async function startMember(go: () => void) {\n  ${call}\n}`
+    const notes = readDiagnostics(root, { file: chapterOf('etcd').file, text }, true)
+    expect(notes).toEqual([{ text: expect.stringContaining(`${name} uses real time`), lines: [3] }])
+  })
+
   it('does not recommend `pause` in a chapter that has none', () => {
     const text = 'export function startMember({ clock }: { clock: object }) {\n  setInterval(() => clock, 100)\n}'
     const notes = readDiagnostics(root, { file: chapterOf('etcd').file, text }, true)
