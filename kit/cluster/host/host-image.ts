@@ -43,7 +43,7 @@ export async function hasHostImage(docker: Dockerode): Promise<boolean> {
 export async function ensureHostImage(docker: Dockerode, report: (detail: string) => void): Promise<void> {
   if (await hasHostImage(docker)) return
   const base = baseImage()
-  report(`building ${HOST_IMAGE} from ${base}. Later starts use it again`)
+  report(`building ${HOST_IMAGE} from ${base}. Only the first start does this`)
   // The builder takes a local image for any CPU, even if it is given a platform, unless it must pull.
   const mustPull = await isForOtherCpu(docker, base)
   const platform = mustPull ? { pull: true, platform: `linux/${(await docker.version()).Arch}` } : {}
