@@ -40,9 +40,15 @@ it.each([
   ['lifecycle', { lifecycle: { preStop: { sleep: { seconds: 1 } } } }],
   ['ports[0].hostPort', { ports: [{ containerPort: 80, hostPort: 80 }] }],
   ['tty', { tty: true }],
+  ['args with $(…)', { args: ['--port=$(PORT)'], env: [{ name: 'PORT', value: '80' }] }],
   ['terminationMessagePolicy', { terminationMessagePolicy: 'FallbackToLogsOnError' }],
 ])("the small kubelet ignores a container's %s", (field, ofContainer) => {
   expect(ignoredByKubelet(podWith({}, ofContainer))).toEqual([`spec.containers[0].${field}`])
+})
+
+it("does not take a shell's $(date) for a reference to a variable", () => {
+  const ofContainer = { command: ['sh', '-c', 'echo $(date) $PORT'], env: [{ name: 'PORT', value: '80' }] }
+  expect(ignoredByKubelet(podWith({}, ofContainer))).toEqual([])
 })
 
 it('does not count defaults, limits, the fields of the scheduler, or those that a StatefulSet sets', () => {

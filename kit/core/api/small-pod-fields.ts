@@ -66,6 +66,7 @@ export function ignoredByKubelet({ metadata, spec }: Pod): string[] {
       ...setAmong(container, ['stdin', 'tty']),
       ...(terminationMessagePath === DEFAULT_TERMINATION_PATH ? [] : ['terminationMessagePath']),
       ...(terminationMessagePolicy === 'File' ? [] : ['terminationMessagePolicy']),
+      ...fieldsWithReferences(container),
     ]
     return fields.map((field) => `containers[${at}].${field}`)
   })
@@ -120,6 +121,14 @@ function ofContainer(container: Container): string[] {
     ...env.flatMap(({ valueFrom }, at) => (valueFrom ? [`env[${at}].valueFrom`] : [])),
     ...ports.flatMap(({ hostPort }, at) => (hostPort ? [`ports[${at}].hostPort`] : [])),
   ]
+}
+
+/** The big kubelet replaces `$(NAME)` with a variable of the container. Any other `$(…)` is left to the shell. */
+function fieldsWithReferences({ command = [], args = [], env = [] }: Container): string[] {
+  const names = new Set(env.map(({ name }) => name))
+  const hasReference = (text: string) => [...text.matchAll(/\$\(([^$()]+)\)/g)].some(([, name]) => names.has(name!))
+  const texts = { command, args, env: env.map(({ value = '' }) => value) }
+  return Object.entries(texts).flatMap(([field, values]) => (values.some(hasReference) ? `${field} with $(…)` : []))
 }
 
 function withoutToken(spec: PodSpec | undefined): PodSpec | undefined {
