@@ -27,8 +27,8 @@ import { NoSandbox } from './sandbox/sandbox.ts'
 const TEST_FILES_AT_ONCE = 2
 /** A whole test file that runs as at home may take as long as this many answers. */
 const ANSWERS_PER_FILE = 5
-/** The code runs in Vitest's threads. They load packages from anywhere, but may write only in the pristine tree. */
-const WITHOUT_RPC = { nodeFlags: permissionFlags(['*'], repositoryRoot) }
+/** The code runs in Vitest's threads. They may write only in the pristine tree. */
+const WITHOUT_RPC = { nodeFlags: permissionFlags(repositoryRoot) }
 
 export interface BenchOptions {
   readonly lab: Lab
