@@ -80,9 +80,9 @@ async function search(labs: readonly Lab[], routes: Routes, words: readonly stri
   const read = (id: string) => choosePage(labs, routes, id).read()
   const guides = { root: repositoryRoot, labs, read }
   const isIndex = NAMES_OF_INDEX.includes(query)
-  const { lines, isFound } = isIndex ? listIndex(guides, screen) : searchGuides(query, guides, screen)
+  const { lines, hasHits } = isIndex ? listIndex(guides, screen) : searchGuides(query, guides, screen)
   await show(`${['', ...indent(lines, 2), ''].join('\n')}\n`)
-  return isFound ? 0 : 1
+  return hasHits ? 0 : 1
 }
 
 interface ChosenPage extends Pick<Stop, 'id' | 'source'> {

@@ -373,8 +373,8 @@ describe('a server', () => {
     const { stdout } = await runCommand(['guide', 'gRPC', 'requests'], repositoryRoot)
     const command = /npm run (guide .*)/.exec(stdout)![1]!
     expect((await runCommand(command.split(' '), repositoryRoot)).stdout).toContain('gRPC')
-    const unknown = await runCommand(['guide', 'Error: UPGRADE FAILED: release is locked'], repositoryRoot)
-    expect(unknown).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('This was not found in the book') })
+    const unknown = await runCommand(['guide', 'xylophone'], repositoryRoot)
+    expect(unknown).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('Nothing has these words') })
   })
 
   it('gives the guide of a later step what holds for all steps, in a fold', async () => {

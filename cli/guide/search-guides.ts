@@ -6,8 +6,8 @@ import { readBook, readingPage } from '#pages/guides/book.ts'
 import { isOfLab, readGuidePages } from '#pages/guides/guide-pages.ts'
 import { createSearch, type Match } from '#pages/search/find-sections.ts'
 import { searchedSections } from '#pages/search/search-data.ts'
-import type { Section } from '#pages/search/sections.ts'
-import { describeMatch, summaryOf } from '#pages/search/wording.ts'
+import { isEntry, type Section } from '#pages/search/sections.ts'
+import { describeMatch, listsOf, noteOn } from '#pages/search/wording.ts'
 import { wordsOf } from '#pages/words.ts'
 import { indent, wrap } from '#terminal/layout.ts'
 import type { Paint } from '#terminal/paint.ts'
@@ -26,30 +26,33 @@ export interface Screen {
 
 export interface Listing {
   readonly lines: readonly string[]
-  readonly isFound: boolean
+  readonly hasHits: boolean
 }
 
-const MAX_HITS = 5
+const MAX_PASSAGES = 4
 
 export function searchGuides(query: string, guides: Guides, { paint, width }: Screen): Listing {
   const answer = createSearch(sectionsOf(guides))(query)
   const entry = (match: Match) => {
     const { title, excerpt } = describeMatch(match)
-    const below = [...wrap(excerpt, width - 2).map(paint.quiet), paint.link(commandFor(match, guides))]
-    return ['', ...wrap(title, width).map(paint.strong), ...indent(below, 2)]
+    const below = [...wrap(excerpt, width - 4).map(paint.quiet), paint.link(commandFor(match, guides))]
+    return indent([...wrap(title, width - 2).map(paint.strong), ...indent(below, 2)], 2)
   }
-  const hits = answer.hits.slice(0, MAX_HITS).flatMap(entry)
-  return { lines: [...wrap(summaryOf(answer), width), ...hits], isFound: answer.isFound }
+  const note = noteOn(answer)
+  const lists = listsOf(answer, MAX_PASSAGES)
+  const blocks = lists.flatMap(({ heading, hits }) => [[`${heading}:`], ...hits.map(entry)])
+  if (note) blocks.unshift(wrap(note, width))
+  return { lines: blocks.flatMap((block) => ['', ...block]).slice(1), hasHits: lists.length > 0 }
 }
 
 /** A terminal cannot follow the links of the book's index, so each entry gets its command. */
 export function listIndex(guides: Guides, { paint, width }: Screen): Listing {
-  const entries = sectionsOf(guides).filter(({ link }) => link.includes('?'))
+  const entries = sectionsOf(guides).filter(isEntry)
   const lines = entries.flatMap((entry) => [
     ...wrap(entry.heading, width),
     `  ${paint.link(commandFor({ ...entry, query: '' }, guides))}`,
   ])
-  return { lines: lines.length > 0 ? lines : [`${INDEX.source} is missing.`], isFound: lines.length > 0 }
+  return { lines: lines.length > 0 ? lines : [`${INDEX.source} is missing.`], hasHits: lines.length > 0 }
 }
 
 function sectionsOf({ root, labs }: Guides): Section[] {

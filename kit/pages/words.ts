@@ -11,7 +11,9 @@ export const MAX_QUERY_LENGTH = 2000
 
 const FILLERS = new Set(
   wordsOf(`a an the this that it its i my you your is are was were be been has have had do does did can to of in on at
-  for from with by as and or but not no s t won don doesn isn k8s why how what when where which who`),
+  for from with by as and or but not no s t won don doesn isn k8s why how what when where which who
+  kubernetes cannot cant wont dont doesnt isnt aren didn am m me we our there they them their if so into about will would
+  should could`),
 )
 
 /** Such a word says nothing about the subject, so a section need not have it. */

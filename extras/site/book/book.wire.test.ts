@@ -309,14 +309,15 @@ describeWith(['chromium'], 'the book', () => {
     expect(await page.$eval('#found a', (link) => link.textContent)).toMatch(first)
   })
 
-  it('says that a message was not found, and opens no similar section with Enter', async () => {
+  it('lists entries of the index above passages, and opens the first hit with Enter', async () => {
     await open('glossary.html')
     await page.click('#query')
-    await page.keyboard.sendCharacter('Unable to connect to the server: net/http: TLS handshake timeout')
-    await page.waitForSelector('#found .similar a')
-    await page.keyboard.press('Enter')
-    expect(await page.$eval('#found', (found) => found.textContent)).toMatch(/^This was not found in the book/)
-    expect(await page.$('#found:not([hidden])')).not.toBeNull()
+    await page.keyboard.sendCharacter('service has no endpoints')
+    await page.waitForSelector('#found a')
+    const headings = await page.$$eval('#found h2', (all) => all.map((heading) => heading.textContent))
+    expect(headings).toEqual(['In the index', 'In the text'])
+    await Promise.all([page.waitForNavigation(), page.keyboard.press('Enter')])
+    expect(page.url()).toContain('read-6.3.html')
   })
 
   it.each([PRINT_PAGE, 'lab-4.3.html'])(

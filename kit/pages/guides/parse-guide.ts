@@ -10,6 +10,13 @@ const markdown = new MarkdownIt({ html: true }).disable('replacements')
 
 /** @param pages all pages of the site, for the links between them */
 export function parseGuide(page: GuidePage, pages: readonly GuidePage[], hasPuzzles: boolean): Token[] {
+  const tokens = parseWithoutLinking(page)
+  linkPages(tokens, page, pages, hasPuzzles)
+  return tokens
+}
+
+/** The links keep the addresses that they have in the Markdown, which saves time. */
+export function parseWithoutLinking(page: GuidePage): Token[] {
   // Only the book has curly quotation marks. Its dashes and dots stay as they are written.
   markdown.set({ typographer: isReadingPage(page.file) })
   const text = page.file.startsWith('lab-') ? withoutShellPhrases(page.markdown, stepOf(page)) : page.markdown
@@ -17,7 +24,6 @@ export function parseGuide(page: GuidePage, pages: readonly GuidePage[], hasPuzz
   // A teacher's own step may be a section of the lab's front page.
   nameHeadings(tokens, /^#(#*) /.exec(page.markdown)?.[1]?.length ?? 0)
   if (page.question) tokens[1] = markdown.parseInline(page.question, {})[0]!
-  linkPages(tokens, page, pages, hasPuzzles)
   return tokens
 }
 

@@ -1,149 +1,112 @@
 /**
  * The search of the site and of `npm run guide`. Keywords, questions and pasted error messages all get the same search.
  *
- * MiniSearch finds and scores the sections that share words with the query. They are then ranked by how well they fit:
+ * It returns two lists: the entries of the book's index that match, and the passages that have words of the query.
+ * MiniSearch ranks both. Only literal matches go before its order: the same heading, a pasted message, or a phrase.
  *
- * 1. entries of the book's index that name the error message in the query
- * 2. questions of the index, and headings, that have all words of the query
- * 3. sections that have all words close together, or that quote most of a message
- * 4. all others
- *
- * The answer says whether the best section is one of the first three kinds. If not, the book lacks what was asked for.
+ * The search does not say whether a hit answers the question, because matching words cannot know that.
  */
-import MiniSearch from 'minisearch'
-import { isFiller, MAX_QUERY_LENGTH, withPartsOfNames, wordsOf } from '../words.ts'
+import { MAX_QUERY_LENGTH, wordsOf } from '../words.ts'
 import { entriesFor, quotedPartOf } from './messages.ts'
-import type { Section } from './sections.ts'
-import { suggestSpelling } from './spelling.ts'
+import { createRanking, type Ranked } from './rank-sections.ts'
+import { isEntry, type Section } from './sections.ts'
+import { countWords, suggestSpelling, withLastWordFinished } from './spelling.ts'
 
 export interface Match extends Section {
   /** The words to mark in the section. */
   readonly query: string
 }
 
+/** In both lists, the best is first. */
 export interface Answer {
-  /** The best is first. */
-  readonly hits: readonly Match[]
-  /** False if the hits only share some words with the query. */
-  readonly isFound: boolean
-  /** Another spelling of a query that was not found. */
+  readonly entries: readonly Match[]
+  /** Without those to which the entries lead. */
+  readonly passages: readonly Match[]
+  /** Another spelling of a query with an unknown word. The lists include its hits. */
   readonly suggestion: string | undefined
 }
 
 export type Search = (query: string) => Answer
 
-/** How well a section fits the query. More is better. */
-const FIT = { sameHeading: 4, message: 3, heading: 2, paragraph: 1, someWords: 0 }
-/** Further sections of a page come after the equally fitting sections of all other pages. */
+/** The entries stand above the passages, so a long list of them would hide those. */
+const MAX_ENTRIES = 3
+/** Nearly every query shares a word with some entry. So an entry must reach this share of the best score in the book. */
+const MIN_SHARE_OF_BEST_SCORE = 0.5
+/** Further passages of a page come after those of all other pages. */
 const MAX_PER_PAGE = 2
-/** Only so many sections are read, to see how well they fit. */
+/** Only so many passages are read, to see whether they quote the query. */
 const MAX_CANDIDATES = 300
-/** A long section has all words of a query by chance, so they must stand within so many paragraphs. */
-const PASSAGE_PARAGRAPHS = 5
 const QUOTED = /["“„]([^"“”]+)["”“]/g
 const STEP = /^(?:(?:step|lab|chapter) +)?(\d\.\d+)\.?$/i
 
-interface Ranked {
-  readonly match: Match
-  readonly fit: number
-  readonly score: number
-}
-
-/** A section as `spaced` writes it. Each paragraph begins with the heading. */
-interface SectionWords {
-  readonly heading: string
-  readonly paragraphs: readonly string[]
-  readonly whole: string
-}
-
-const wordsOfSections = new WeakMap<Section, SectionWords>()
+const wordsOfSections = new WeakMap<Section, string>()
 
 export function createSearch(sections: readonly Section[]): Search {
-  const index = new MiniSearch({
-    fields: ['page', 'heading', 'text'],
-    tokenize: (text) => wordsOf(withPartsOfNames(text)),
-    searchOptions: { tokenize: wordsOf },
-  })
-  index.addAll(sections.map((section, id) => ({ ...section, id })))
+  const rank = createRanking(sections)
+  const counts = countWords(sections)
   const headings = sections.map(({ heading }) => spaced(heading))
-  const entries = sections.filter(({ messages }) => messages)
-
-  /** The step's chapter and its task are followed by the sections that mention it. */
-  function findStep(id: string): Ranked[] {
-    const own = sections.filter(({ page, text }) => page.startsWith(`${id} `) && text !== '')
-    const openings = uniqueBy(own, ({ link }) => link.split('#')[0]!)
-    const mention = new RegExp(String.raw`(?<![\d.])${id.replace('.', '\\.')}(?!\.?\d)`)
-    const mentions = sections.filter((section) => mention.test(section.text) && !own.includes(section))
-    return [...openings, ...mentions].map((each) => ({ match: { ...each, query: id }, fit: FIT.heading, score: 0 }))
-  }
-
-  function findWords(query: string, suggestion = ''): Ranked[] {
-    const words = wordsOf(query)
-    const wanted = words.every(isFiller) ? words : words.filter((word) => !isFiller(word))
-    const suggested = wordsOf(suggestion).filter((word) => !isFiller(word))
-    const found = index.search([...new Set([...wanted, ...suggested])].join(' '), {
-      boost: { page: 2, heading: 4 },
-      boostDocument: (id: number) => sections[id]!.weight ?? 1,
-      // The last word may not be finished.
-      prefix: (word) => word === words.at(-1),
-    })
-    const named = entriesFor(query, entries).map(({ section, shared }) => ({
-      match: { ...section, query: shared },
-      fit: FIT.message,
-      score: shared.length,
-    }))
-    const asked = spaced(query)
-    const sameHeading = sections.filter((_, at) => headings[at] === asked)
-    const judge = judgeFor(query, wanted)
-    const others = found.slice(0, MAX_CANDIDATES).map(({ id, score }) => judge(sections[id]!, score))
-    const same = sameHeading.map((section) => ({ ...judge(section, section.weight ?? 1), fit: FIT.sameHeading }))
-    return spreadOverPages([...same, ...named, ...others].sort((a, b) => b.fit - a.fit || b.score - a.score))
-  }
+  const isKnown = (word: string) => counts.has(word) || rank(word).length > 0
 
   return function search(typed): Answer {
     const query = typed.trim().slice(0, MAX_QUERY_LENGTH)
     const step = STEP.exec(query)?.[1]
-    const suggestion = suggestSpelling(query, index)
-    const ranked = step ? findStep(step) : findWords(query, suggestion)
-    const isFound = (ranked[0]?.fit ?? FIT.someWords) > FIT.someWords
-    const hits = uniqueBy(ranked, ({ match }) => match.link.replace(/\?[^#]*/, '')).map(({ match }) => match)
-    // A spelling is worth suggesting only if the book has an answer to it.
-    const helps = !isFound && suggestion !== undefined && findWords(suggestion)[0]!.fit > FIT.someWords
-    return { hits, isFound, suggestion: helps ? suggestion : undefined }
+    if (step) return { entries: [], passages: findStep(step, sections), suggestion: undefined }
+
+    const asked = spaced(query)
+    const sameHeading = sections.filter((_, at) => headings[at] === asked).map((section) => ({ ...section, query }))
+    const explaining = entriesFor(query, sections)
+      .toSorted((a, b) => b.shared.length - a.shared.length)
+      .map(({ section, shared }) => ({ ...section, query: shared }))
+    const finished = withLastWordFinished(query, counts, isKnown)
+    // The unknown words of a known message are names, and not typing mistakes.
+    const suggestion = explaining.length > 0 ? undefined : suggestSpelling(finished, counts, isKnown)
+    const words = suggestion ?? finished
+    const ranked = rank(words)
+
+    const allEntries = [...sameHeading.filter(isEntry), ...explaining, ...matchingEntries(words, ranked)]
+    const entries = uniqueByPlace(allEntries).slice(0, MAX_ENTRIES)
+    const allPassages = [...sameHeading.filter((match) => !isEntry(match)), ...matchingPassages(words, ranked)]
+    const passages = uniqueByPlace([...entries, ...allPassages]).slice(entries.length)
+    return { entries, passages, suggestion }
   }
 }
 
-/** @param wanted the words of the query that a section must have */
-function judgeFor(query: string, wanted: readonly string[]): (section: Section, score: number) => Ranked {
-  const words = wordsOf(query)
-  const phrases = [...query.matchAll(QUOTED)].map(([, phrase]) => spaced(phrase!))
-  // "Not ready" is another subject than "ready".
-  const negated = spaced(query).match(/ not? \S+/g) ?? []
-  // A word may have an ending, such as that of the plural.
-  const needed = [...phrases, ...negated, ...wanted.map((word) => ` ${word}`)]
-  const hasAll = (text: string) => needed.every((part) => text.includes(part))
-  const quotedPartIn = quotedPartOf(query)
+/** The step's chapter and its task are followed by the sections that mention it. */
+function findStep(id: string, sections: readonly Section[]): Match[] {
+  const own = sections.filter(({ page, text }) => page.startsWith(`${id} `) && text !== '')
+  const openings = uniqueBy(own, ({ link }) => link.split('#')[0]!)
+  const mention = new RegExp(String.raw`(?<![\d.])${id.replace('.', '\\.')}(?!\.?\d)`)
+  const mentions = sections.filter((section) => mention.test(section.text) && !own.includes(section))
+  return uniqueByPlace([...openings, ...mentions].map((section) => ({ ...section, query: id })))
+}
 
-  return (section, score) => {
-    const { heading, paragraphs, whole } = wordsIn(section)
-    // MiniSearch knows nothing about the order of words, so this prefers the sections that have them side by side.
-    const ranked = { match: { ...section, query }, score: score * longestRun(words, whole) ** 2 }
-    if (hasAll(heading)) return { ...ranked, fit: FIT.heading }
-    const passageAt = (at: number) => paragraphs.slice(at, at + PASSAGE_PARAGRAPHS).join('')
-    if (hasAll(whole) && paragraphs.some((_, at) => hasAll(passageAt(at)))) return { ...ranked, fit: FIT.paragraph }
-    const quoted = quotedPartIn(section.text, whole)
-    if (quoted) return { ...ranked, match: { ...section, query: quoted }, fit: FIT.paragraph }
-    return { match: ranked.match, score, fit: FIT.someWords }
+function matchingEntries(query: string, ranked: readonly Ranked[]): Match[] {
+  const minScore = (ranked[0]?.score ?? 0) * MIN_SHARE_OF_BEST_SCORE
+  const matching = ranked.filter(({ section, score }) => isEntry(section) && score >= minScore)
+  return matching.map(({ section }) => ({ ...section, query }))
+}
+
+/** Those come first that quote the whole query, its words in quotation marks, or most of a message. */
+function matchingPassages(query: string, ranked: readonly Ranked[]): Match[] {
+  const inMarks = [...query.matchAll(QUOTED)].map(([, phrase]) => phrase!)
+  // A single word in quotation marks is usually a name in a message.
+  const phrases = [query, ...inMarks].filter((phrase) => wordsOf(phrase).length > 1)
+  const quotedPartIn = quotedPartOf(query)
+  const quoting: Match[] = []
+  const others: Match[] = []
+  const passages = ranked.map(({ section }) => section).filter((section) => !isEntry(section))
+  for (const section of passages.slice(0, MAX_CANDIDATES)) {
+    const words = wordsIn(section)
+    const quoted = phrases.find((phrase) => words.includes(spaced(phrase))) ?? quotedPartIn(section.text, words)
+    if (quoted) quoting.push({ ...section, query: quoted })
+    else others.push({ ...section, query })
   }
+  return [...spreadOverPages(quoting), ...spreadOverPages(others)]
 }
 
 /** Reads a section only once, and only when a search needs it. */
-function wordsIn(section: Section): SectionWords {
-  const known = wordsOfSections.get(section)
-  if (known) return known
-  const heading = spaced(withPartsOfNames(section.heading))
-  const paragraphs = section.text.split('\n').map((paragraph) => heading + spaced(withPartsOfNames(paragraph)))
-  const words = { heading, paragraphs, whole: paragraphs.join('') }
+function wordsIn(section: Section): string {
+  const words = wordsOfSections.get(section) ?? spaced(`${section.heading} ${section.text}`)
   wordsOfSections.set(section, words)
   return words
 }
@@ -153,15 +116,9 @@ function spaced(text: string): string {
   return ` ${wordsOf(text).join(' ')} `
 }
 
-/** The length of the longest run of the query's words that the text contains. At least 1. */
-function longestRun(words: readonly string[], text: string): number {
-  let longest = 1
-  let start = 0
-  while (start + longest < words.length) {
-    if (text.includes(` ${words.slice(start, start + longest + 1).join(' ')}`)) longest++
-    else start++
-  }
-  return longest
+/** Keeps the first of the matches that lead to the same section. */
+function uniqueByPlace(matches: readonly Match[]): Match[] {
+  return uniqueBy(matches, ({ link }) => link.replace(/\?[^#]*/, ''))
 }
 
 function uniqueBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
@@ -169,13 +126,13 @@ function uniqueBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
   return items.filter((_, at) => keys.indexOf(keys[at]!) === at)
 }
 
-function spreadOverPages(ranked: readonly Ranked[]): Ranked[] {
+function spreadOverPages(matches: readonly Match[]): Match[] {
   const counts = new Map<string, number>()
-  const further = new Set<Ranked>()
-  for (const each of ranked) {
-    const count = (counts.get(each.match.page) ?? 0) + 1
-    counts.set(each.match.page, count)
-    if (count > MAX_PER_PAGE) further.add(each)
+  const further = new Set<Match>()
+  for (const match of matches) {
+    const count = (counts.get(match.page) ?? 0) + 1
+    counts.set(match.page, count)
+    if (count > MAX_PER_PAGE) further.add(match)
   }
-  return ranked.toSorted((a, b) => b.fit - a.fit || Number(further.has(a)) - Number(further.has(b)))
+  return matches.toSorted((a, b) => Number(further.has(a)) - Number(further.has(b)))
 }

@@ -1,5 +1,5 @@
 # Error messages from public reports, each with the address of its report. Some are cut to their last clauses.
-# `answers` is model-labelled: it lists the sections of the book that explain the message. Without it, the book has none.
+# `answers` is model-labelled: it lists the sections of the book that explain the message.
 
 # The search and the index were tuned on these.
 tuned:
@@ -33,29 +33,9 @@ tuned:
   - message: 'Error from server (NotFound): pods "cpu-test" not found'
     source: https://github.com/kata-containers/kata-containers/issues/12269
     answers: [read-kubectl.html#other-messages-from-the-same-places]
-  - message: 'Error from server (NotFound): the server could not find the requested resource (post deployments.extensions)'
-    source: https://github.com/kubernetes/minikube/issues/5569
-  - message: 'The Deployment "federation-apiserver" is invalid. spec.template.spec.volumes[1].name: Required value'
-    source: https://github.com/kelseyhightower/kubernetes-cluster-federation/issues/13
-  - message: 'Internal error binding pod: (scheduler cache ForgetPod failed: pod test-677550-rc-edit-namespace/nginx-jvn09 state was assumed on a different node)'
-    source: https://github.com/kubernetes/kubernetes/issues/49314
-  - message: '[-]syncloop failed: reason withheld'
-    source: https://github.com/kubernetes/kubernetes/issues/100803
-  - message: 'skip schedule deleting pod: default/prime-elasticsearch-es-default-0'
-    source: https://github.com/kubernetes/kubernetes/issues/70044
-  - message: 'x509: certificate has expired or is not yet valid'
-    source: https://k8sproject.top/features/connectivity/
-  - message: 'Error updating node status, will retry: error getting node "k8s-slave88": Get https://10.13.10.12:6443/api/v1/nodes/k8s-slave88?resourceVersion=0&timeout=5s: net/http: request canceled (Client.Timeout exceeded while awaiting headers)'
-    source: https://www.besthub.dev/articles/why-kubelet-fails-to-reach-the-api-server-lb-issues-and-http-2-pitfalls-f20e69ba0ae7
-  - message: 'Error from server (Forbidden): error when creating "first_pod.yml": pods "myfirst-pod" is forbidden: error looking up service account default/default: serviceaccount "default" not found'
-    source: https://github.com/kubernetes/kubernetes/issues/75117
-  - message: 'Error from server: error when creating "apache.json": Pod "apache-pod" is forbidden: no API token found for service account default/default, retry after the token is automatically created and added to the service account'
-    source: https://github.com/scollier/SATraining/issues/75
-  - message: kubectl run --generator=deployment/apps.v1 is DEPRECATED and will be removed in a future version.
-    source: https://github.com/kubernetes/kubectl/issues/778
 
-# These were collected and labelled after that tuning. At first, the search found 7 of the 10 that the book explains,
-# and claimed none of the other 10. The three that it missed have since got entries in the index.
+# These were collected and labelled after that tuning. At first, the search found 7 of these 10.
+# The three that it missed have since got entries in the index.
 later:
   - message: Warning BackOff 21s (x50 over 10m) kubelet, 10.x.x.x Back-off restarting failed container
     source: https://github.com/goharbor/harbor/issues/14993
@@ -87,23 +67,3 @@ later:
   - message: lls-lon-testing01   NotReady   node          6d        v1.8.0+coreos.0
     source: https://github.com/kubernetes/kubernetes/issues/55713
     answers: [read-4.6.html#from-notready-to-a-new-pod]
-  - message: 'Cannot patch ClusterRoleBinding: "error" (ClusterRoleBinding.rbac.authorization.k8s.io "error" is invalid: roleRef: Invalid value: rbac.RoleRef{APIGroup:"rbac.authorization.k8s.io", Kind:"ClusterRole", Name:"blafasel"}: cannot change roleRef)'
-    source: https://github.com/helm/helm/issues/6805
-  - message: 'warning: Upgrade "app" failed: cannot patch "app" with kind Deployment: Deployment.apps "app" is invalid: spec.template.spec.containers[0].env[38].valueFrom: Invalid value: "": may not be specified when `value` is not empty'
-    source: https://github.com/danfromtitan/envars-from-node-labels/issues/28
-  - message: Neither --kubeconfig nor --master was specified.  Using the inClusterConfig.  This might not work.
-    source: https://github.com/kubeshop/testkube/issues/4732
-  - message: skipping pod synchronization - [failed to start eviction manager unable to find data for container /]
-    source: https://github.com/kubernetes/kubernetes/issues/29703
-  - message: 'eviction manager: no observation found for eviction signal allocatableNodeFs.available'
-    source: https://github.com/kubernetes/kubernetes/issues/50127
-  - message: 'timed out waiting for evictions to complete: timed out'
-    source: https://github.com/planetlabs/draino/issues/57
-  - message: 'Unsuccessful parsing of cluster CIDR : invalid CIDR address:'
-    source: https://github.com/kubernetes/kubernetes/issues/42733
-  - message: 'Failed to list *api.ReplicationController: client: etcd cluster is unavailable or misconfigured'
-    source: https://github.com/luxas/kubernetes-on-arm/issues/146
-  - message: 'can''t list Jobs: the server was unable to return a response in the time allotted, but may still be processing the request (get jobs.batch)'
-    source: https://github.com/rancher/rancher/issues/15012
-  - message: selfLink was empty, can't make reference
-    source: https://github.com/kubernetes/kubernetes/issues/28350

@@ -8,11 +8,13 @@ import { readBook } from '../guides/book.ts'
 import { readGuidePages } from '../guides/guide-pages.ts'
 import { wordsOf } from '../words.ts'
 import { createSearch } from './find-sections.ts'
+import { entriesFor } from './messages.ts'
 import { searchedSections } from './search-data.ts'
+import { isEntry, type Section } from './sections.ts'
 
 interface Report {
   readonly message: string
-  readonly answers?: readonly string[]
+  readonly answers: readonly string[]
 }
 
 const fixture = readFileSync(new URL('./pasted-messages.fixture.yaml', import.meta.url), 'utf8')
@@ -20,11 +22,17 @@ const reports = Object.values(load(fixture) as Record<string, Report[]>).flat()
 const pages = readGuidePages(root)
 const sections = searchedSections(readBook(root, readCatalog(), pages), pages)
 const search = createSearch(sections)
-const linksFor = (query: string) => search(query).hits.map(({ link }) => link.replace(/\?[^#]*/, ''))
+const placeOf = (link: string) => link.replace(/\?[^#]*/, '')
+const linksFor = (query: string) => hitsFor(query).map(({ link }) => placeOf(link))
+
+function hitsFor(query: string) {
+  const { entries, passages } = search(query)
+  return [...entries, ...passages]
+}
 
 const SETTINGS = ['read-settings.html#variables-volumes-and-subpath']
 const EXPLAINED: Report[] = [
-  ...reports.filter(({ answers }) => answers),
+  ...reports,
   { message: 'etcdserver: leader changed', answers: ['read-1.3.html#slow-disks-and-timeouts'] },
   { message: 'configmap "app-config" not found', answers: SETTINGS },
   { message: 'Error: secret "db-pass" not found', answers: SETTINGS },
@@ -39,31 +47,16 @@ const EXPLAINED: Report[] = [
     answers: ['read-4.6.html#from-notready-to-a-new-pod'],
   },
 ]
-const UNEXPLAINED = [
-  ...reports.filter(({ answers }) => !answers).map(({ message }) => message),
-  'Error: failed to start container "web": Error response from daemon: context deadline exceeded',
-  'no objects passed to create',
-  'too many open files',
-  'Unable to connect to the server: net/http: TLS handshake timeout',
-  'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
-  "TypeError: Cannot read properties of undefined (reading 'map')",
-  'Error: INSTALLATION FAILED: cannot re-use a name that is still in use',
-  'error: error parsing deploy.yaml: error converting YAML to JSON: yaml: line 12: did not find expected key',
-]
 
 describe('a pasted message', () => {
   it.each(EXPLAINED)('has its explanation among the first three hits: $message', ({ message, answers }) => {
-    expect(search(message).isFound).toBe(true)
     const firstThree = linksFor(message).slice(0, 3)
-    expect(firstThree).toEqual(expect.arrayContaining([expect.toBeOneOf([...answers!])]))
-  })
-
-  it.each(UNEXPLAINED)('is said to be missing if the book does not explain it: %s', (message) => {
-    expect(search(message).isFound).toBe(false)
+    expect(firstThree).toEqual(expect.arrayContaining([expect.toBeOneOf([...answers])]))
   })
 
   it('is not taken for a failed probe if it is the row of a ready pod', () => {
-    const isAboutProbe = (row: string) => search(row).hits[0]!.heading.includes('Readiness probe failed')
+    const isAboutProbe = (row: string) =>
+      entriesFor(row, sections).some(({ section }) => section.heading.includes('Readiness probe failed'))
     expect(['shop-1 0/1 Running 0 6m', 'shop-1 1/1 Running 0 6m'].map(isAboutProbe)).toEqual([true, false])
   })
 
@@ -71,9 +64,7 @@ describe('a pasted message', () => {
     const phrases = sections.flatMap(({ messages = [], link }) => messages.map((phrase) => ({ phrase, link })))
     const missed = phrases.filter(({ phrase, link }) => {
       const pasted = `Error from my-tool: ${phrase.replaceAll('…', 'my-app')}`
-      return !linksFor(pasted)
-        .slice(0, 3)
-        .includes(link.replace(/\?[^#]*/, ''))
+      return !linksFor(pasted).slice(0, 3).includes(placeOf(link))
     })
     expect(phrases.length).toBeGreaterThan(100)
     expect(missed).toEqual([])
@@ -89,7 +80,7 @@ it.each([
   ['porbe', 'probe'],
   ['tiant', 'taint'],
   ['pdo', 'pod'],
-  ['kubelete', 'kubelet'],
+  ['kubellet', 'kubelet'],
   ['kubeproxy', 'kube proxy'],
   ['shedule', 'schedule'],
   ['tolleration', 'toleration'],
@@ -97,25 +88,37 @@ it.each([
   expect(search(typed).suggestion).toBe(term)
 })
 
-it('finds the section of each heading among the first three', () => {
-  const headings = new Set(sections.map(({ heading }) => heading))
-  const isFound = (heading: string) => {
-    const { hits, isFound } = search(heading)
-    return isFound && hits.slice(0, 3).some((hit) => wordsOf(hit.heading).join() === wordsOf(heading).join())
+it('finds each heading first in its list, unless an entry leads to it', () => {
+  const keyOf = (heading: string) => wordsOf(heading).join()
+  const byHeading = Map.groupBy(sections, ({ heading }) => keyOf(heading))
+  const isListed = (same: readonly Section[]) => {
+    const { entries, passages } = search(same[0]!.heading)
+    const places = [...entries, ...passages.slice(0, 1)].map(({ link }) => placeOf(link))
+    return same.some(({ link }) => places.includes(placeOf(link)))
   }
-  expect(headings.size).toBeGreaterThan(300)
-  expect([...headings].filter((heading) => !isFound(heading))).toEqual([])
+  expect(byHeading.size).toBeGreaterThan(300)
+  expect([...byHeading.values()].filter((same) => !isListed(same))).toEqual([])
+})
+
+it('has other wordings for each entry of the index, and shows none of them', () => {
+  const entries = sections.filter(isEntry)
+  expect(entries.filter(({ wordings }) => wordings!.length < 2)).toEqual([])
+  expect(sections.filter(({ heading, text }) => `${heading} ${text}`.includes(entries[0]!.wordings![0]!))).toEqual([])
 })
 
 it.each([
   ['pod is not ready', 'read-probes.html'],
+  ['dns is not working', 'read-dns.html'],
+  ['service has no endpoints', 'read-6.3.html'],
+  ['resize of my pod is stuck in InProgress', 'read-2.10.html'],
+  ['kubectl top is not working', 'read-autoscaling.html'],
+  ['What is Kubernetes', 'read-prologue.html'],
   ['raft election timeout ticks', 'read-1.1.html'],
   ['liveness probe timeout restart', 'read-probes.html'],
   ['crash loop back off', 'read-5.4.html'],
   ['How to restart k8s pods', 'read-releases.html'],
   ['Add a new etcd member to the cluster?', 'read-1.13.html'],
 ])('finds "%s" in %s among the first three', (query, page) => {
-  expect(search(query).isFound).toBe(true)
   expect(linksFor(query).slice(0, 3).join(' ')).toContain(page)
 })
 

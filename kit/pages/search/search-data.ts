@@ -2,7 +2,7 @@
 import { INDEX } from '#course/guides/reading-path.ts'
 import type { Book } from '../guides/book.ts'
 import type { GuidePage } from '../guides/guide-pages.ts'
-import { parseGuide } from '../guides/parse-guide.ts'
+import { parseGuide, parseWithoutLinking } from '../guides/parse-guide.ts'
 import { type Section, sectionsOf, sectionsOfIndex, withoutParagraphsOf } from './sections.ts'
 
 /** Somebody who searches should find an explanation first, and a task or a manual after it. */
@@ -13,8 +13,8 @@ export function searchedSections(book: Book, others: readonly GuidePage[]): Sect
   const ofBook = [...book.stops, ...book.extensions, ...book.appendices]
   const pages = [...others, ...ofBook]
   const cut = (page: GuidePage) => {
-    const tokens = parseGuide(page, pages, book.hasPuzzles)
-    return page.source === INDEX.source ? sectionsOfIndex(tokens, page, pages) : sectionsOf(tokens, page)
+    if (page.source !== INDEX.source) return sectionsOf(parseWithoutLinking(page), page)
+    return sectionsOfIndex(parseGuide(page, pages, book.hasPuzzles), page, pages)
   }
   const inBook = ofBook.flatMap((page) => {
     const weight = book.extensions.includes(page) ? WEIGHT.extension : WEIGHT.path

@@ -6,6 +6,8 @@ import { wordsOf } from '../words.ts'
 const { unescapeAll } = new MarkdownIt().utils
 /** Under this heading of the index, the code in an entry is a part of a message. */
 const ABOUT_MESSAGES = 'Error messages and statuses'
+/** An entry ends with its other wordings: `<!-- pod keeps crashing; crash loop -->` */
+const WORDINGS = /<!--(.*)-->$/
 
 export interface Section {
   readonly page: string
@@ -15,8 +17,15 @@ export interface Section {
   readonly text: string
   /** How much a match counts here. Default: 1. */
   readonly weight?: number
+  /** Only an entry of the index has these: other ways to ask its question. No page shows them. */
+  readonly wordings?: readonly string[]
   /** An entry of the index names the fixed parts of the error messages that it explains. */
   readonly messages?: readonly string[]
+}
+
+/** Whether it is an entry of the book's index. Any other section is a passage. */
+export function isEntry({ wordings }: Section): boolean {
+  return wordings !== undefined
 }
 
 export function sectionsOf(tokens: readonly Token[], { title, file }: GuidePage): Section[] {
@@ -44,7 +53,8 @@ export function sectionsOfIndex(tokens: readonly Token[], index: GuidePage, page
     const words = children.slice(0, end)
     const target = pages.find(({ file }) => link.startsWith(file))
     if (!target) return []
-    const entry = { page: target.title, heading: inlineText(words), link, text: '' }
+    const wordings = WORDINGS.exec(content)?.[1]?.trim().split(/; */) ?? []
+    const entry = { page: target.title, heading: inlineText(words), link, text: '', wordings }
     const messages = words.filter(({ type }) => type === 'code_inline').map((code) => code.content)
     return topic === ABOUT_MESSAGES ? { ...entry, messages } : entry
   })

@@ -1,36 +1,64 @@
-/** Suggests another spelling for the words of a query that the book does not have. */
-import type MiniSearch from 'minisearch'
+/** For the words of a query that the book does not have: finishes the last one, or suggests another spelling. */
+import MiniSearch from 'minisearch'
+import { isFiller, wordsOf } from '../words.ts'
+import type { Section } from './sections.ts'
 
 /** A longer word is a generated name. */
 const WORD = /\b[a-z]{3,30}\b/gi
 /** A longer query was pasted, and so has no typing mistakes. */
 const MAX_WORDS = 8
-/** MiniSearch counts two swapped letters as two edits. */
-const MAX_EDITS = 2
+
+/** How often the book has each word. */
+export type WordCounts = ReadonlyMap<string, number>
+
+/** Whether the book has a word in some form. */
+type IsKnown = (word: string) => boolean
+
+export function countWords(sections: readonly Section[]): WordCounts {
+  const counts = new Map<string, number>()
+  for (const { heading, text, wordings = [] } of sections) {
+    for (const word of wordsOf([heading, text, ...wordings].join(' '))) counts.set(word, (counts.get(word) ?? 0) + 1)
+  }
+  return counts
+}
+
+/** The site searches while one types: "leader electi" → "leader election" */
+export function withLastWordFinished(query: string, counts: WordCounts, isKnown: IsKnown): string {
+  return query.replace(/\b[a-z]+$/i, (typed) => {
+    const start = typed.toLowerCase()
+    if (isFiller(start) || isKnown(start)) return typed
+    const longer = [...counts.keys()].filter((word) => word.startsWith(start) && !isFiller(word))
+    return mostCommon(longer, counts) ?? typed
+  })
+}
 
 /** Undefined if there is nothing to suggest. */
-export function suggestSpelling(query: string, index: MiniSearch): string | undefined {
+export function suggestSpelling(query: string, counts: WordCounts, isKnown: IsKnown): string | undefined {
   if ((query.match(WORD) ?? []).length > MAX_WORDS) return undefined
   const suggestion = query.replace(WORD, (typed) => {
     const word = typed.toLowerCase()
-    if (index.search(word, { prefix: true }).length > 0) return typed
-    const similar = commonFirst(index.search(word, { fuzzy: MAX_EDITS }).flatMap(({ terms }) => terms))
+    if (isFiller(word) || isKnown(word)) return typed
     const swaps = [...word.slice(1)].map((next, at) => word.slice(0, at) + next + word[at] + word.slice(at + 2))
-    const [oneEditAway] = commonFirst(index.search(word, { fuzzy: 1 }).flatMap(({ terms }) => terms))
-    return similar.find((each) => swaps.includes(each)) ?? oneEditAway ?? asTwoWords(word, index) ?? typed
+    const corrected = mostCommon(swaps, counts) ?? mostCommon(oneEditAway(word, counts), counts)
+    return corrected ?? asTwoWords(word, counts) ?? typed
   })
   return suggestion === query ? undefined : suggestion
 }
 
+function oneEditAway(word: string, counts: WordCounts): string[] {
+  const index = new MiniSearch({ fields: ['id'] })
+  const ofSimilarLength = [...counts.keys()].filter(({ length }) => Math.abs(length - word.length) <= 1)
+  index.addAll(ofSimilarLength.map((id) => ({ id })))
+  return index.search(word, { fuzzy: 1 }).map(({ id }) => id)
+}
+
 /** "kubeproxy" → "kube proxy" */
-function asTwoWords(word: string, index: MiniSearch): string | undefined {
+function asTwoWords(word: string, counts: WordCounts): string | undefined {
   const splits = [...word].map((_, at) => [word.slice(0, at), word.slice(at)])
-  const isWord = (part: string) => part.length > 2 && index.search(part).length > 0
+  const isWord = (part: string) => part.length > 2 && counts.has(part)
   return splits.find((parts) => parts.every(isWord))?.join(' ')
 }
 
-function commonFirst(words: readonly string[]): string[] {
-  const counts = new Map<string, number>()
-  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
-  return [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!)
+function mostCommon(words: readonly string[], counts: WordCounts): string | undefined {
+  return words.filter((word) => counts.has(word)).sort((a, b) => counts.get(b)! - counts.get(a)!)[0]
 }

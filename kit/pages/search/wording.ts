@@ -7,12 +7,24 @@ import type { Answer, Match } from './find-sections.ts'
 const BEFORE = 40
 const EXCERPT = 160
 
-/** The line above the hits. */
-export function summaryOf({ hits, isFound, suggestion }: Answer): string {
-  if (isFound) return 'The best matches:'
-  const question = suggestion ? ` Did you mean “${suggestion}”?` : ''
-  const aboutHits = hits.length > 0 ? ' These sections only have similar words:' : ''
-  return `This was not found in the book.${question}${aboutHits}`
+export interface HitList {
+  readonly heading: string
+  readonly hits: readonly Match[]
+}
+
+/** The line above the lists. It is empty if there are hits and no other spelling. */
+export function noteOn({ entries, passages, suggestion }: Answer): string {
+  if (suggestion) return `Did you mean “${suggestion}”?`
+  return entries.length + passages.length === 0 ? 'Nothing has these words.' : ''
+}
+
+/** The lists that have hits. Their headings do not claim that a hit is the answer. */
+export function listsOf({ entries, passages }: Answer, maxPassages: number): HitList[] {
+  const lists = [
+    { heading: 'In the index', hits: entries },
+    { heading: 'In the text', hits: passages.slice(0, maxPassages) },
+  ]
+  return lists.filter(({ hits }) => hits.length > 0)
 }
 
 /** An entry of the index has no text. Its link quotes the first words of its answer. */

@@ -1,12 +1,12 @@
-/** The search field, and the list of what it finds. */
+/** The search field, and the lists of what it finds. */
 
 import { html } from '#pages/elements.ts'
 import type { Match, Search } from '#pages/search/find-sections.ts'
-import { describeMatch, summaryOf } from '#pages/search/wording.ts'
+import { describeMatch, type HitList, listsOf, noteOn } from '#pages/search/wording.ts'
 import { placesOf } from '#pages/words.ts'
 import { loadScript } from '../../workers/page/load-script.ts'
 
-const MAX_RESULTS = 20
+const MAX_PASSAGES = 20
 
 export function offerSearch(): void {
   const field = document.querySelector<HTMLInputElement>('#query')!
@@ -16,8 +16,7 @@ export function offerSearch(): void {
   field.addEventListener('keydown', async ({ key }) => {
     if (key !== 'Enter') return
     await show(field, found)
-    // A section that only has similar words is not an answer, so Enter does not open it.
-    if (!found.hidden) found.querySelector<HTMLElement>('.hits a')?.click()
+    if (!found.hidden) found.querySelector('a')?.click()
   })
   document.addEventListener('click', ({ target }) => {
     if (target !== field) found.hidden = true
@@ -54,7 +53,7 @@ async function show(field: HTMLInputElement, found: HTMLElement): Promise<void> 
   const status = found.querySelector('p')!
   const typed = field.value
   found.hidden = typed.trim() === ''
-  status.textContent ||= 'Searching …'
+  if (!found.querySelector('a')) status.textContent ||= 'Searching …'
   try {
     await loadScript('search')
   } catch (error) {
@@ -63,9 +62,12 @@ async function show(field: HTMLInputElement, found: HTMLElement): Promise<void> 
   }
   if (field.value !== typed) return
   const answer = (globalThis as { kitSearch?: Search }).kitSearch!(typed)
-  status.textContent = summaryOf(answer)
-  const entries = answer.hits.slice(0, MAX_RESULTS).map(entry)
-  found.querySelector('div')!.replaceChildren(html('ul', { class: answer.isFound ? 'hits' : 'similar' }, ...entries))
+  status.textContent = noteOn(answer)
+  found.querySelector('div')!.replaceChildren(...listsOf(answer, MAX_PASSAGES).flatMap(list))
+}
+
+function list({ heading, hits }: HitList): HTMLElement[] {
+  return [html('h2', { class: 'list-title' }, heading), html('ul', {}, ...hits.map(entry))]
 }
 
 function entry(match: Match): HTMLElement {
