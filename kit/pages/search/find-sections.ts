@@ -10,7 +10,7 @@ import { MAX_QUERY_LENGTH, wordsOf } from '../words.ts'
 import { entriesFor, quotedPartOf } from './messages.ts'
 import { createRanking, type Ranked } from './rank-sections.ts'
 import { isEntry, type Section } from './sections.ts'
-import { countWords, suggestSpelling, withLastWordFinished } from './spelling.ts'
+import { createVocabulary, suggestSpelling, withLastWordFinished } from './spelling.ts'
 
 export interface Match extends Section {
   /** The words to mark in the section. */
@@ -43,9 +43,8 @@ const wordsOfSections = new WeakMap<Section, string>()
 
 export function createSearch(sections: readonly Section[]): Search {
   const rank = createRanking(sections)
-  const counts = countWords(sections)
   const headings = sections.map(({ heading }) => spaced(heading))
-  const isKnown = (word: string) => counts.has(word) || rank(word).length > 0
+  const vocabulary = createVocabulary(sections, rank)
 
   return function search(typed): Answer {
     const query = typed.trim().slice(0, MAX_QUERY_LENGTH)
@@ -57,9 +56,9 @@ export function createSearch(sections: readonly Section[]): Search {
     const explaining = entriesFor(query, sections)
       .toSorted((a, b) => b.shared.length - a.shared.length)
       .map(({ section, shared }) => ({ ...section, query: shared }))
-    const finished = withLastWordFinished(query, counts, isKnown)
+    const finished = withLastWordFinished(query, vocabulary)
     // The unknown words of a known message are names, and not typing mistakes.
-    const suggestion = explaining.length > 0 ? undefined : suggestSpelling(finished, counts, isKnown)
+    const suggestion = explaining.length > 0 ? undefined : suggestSpelling(finished, vocabulary)
     const words = suggestion ?? finished
     const ranked = rank(words)
 

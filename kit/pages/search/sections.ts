@@ -1,7 +1,6 @@
 /** Cuts a page into what a search can find: each heading, with the text up to the next one. */
 import MarkdownIt from 'markdown-it'
 import type { GuidePage, Token } from '../guides/guide-pages.ts'
-import { wordsOf } from '../words.ts'
 
 const { unescapeAll } = new MarkdownIt().utils
 /** Under this heading of the index, the code in an entry is a part of a message. */
@@ -64,7 +63,7 @@ export function sectionsOfIndex(tokens: readonly Token[], index: GuidePage, page
 /** A step has two pages, and a search should find each of its paragraphs once. */
 export function withoutParagraphsOf(known: readonly Section[], sections: readonly Section[]): Section[] {
   // The two pages differ in their quotation marks.
-  const keyOf = (paragraph: string) => wordsOf(paragraph).join(' ')
+  const keyOf = (paragraph: string) => paragraph.replace(/['"‘’“”]/g, '')
   const paragraphs = new Set(known.flatMap(({ text }) => text.split('\n').map(keyOf)))
   return sections.flatMap((section) => {
     const own = section.text.split('\n').filter((paragraph) => !paragraphs.has(keyOf(paragraph)))
