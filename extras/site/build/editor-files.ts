@@ -14,6 +14,9 @@ import { lazy, type Recipe, type Recipes } from '../course-data/recipes.ts'
 import { LIB_FOLDER, sourceChunkOf } from '../course-data/source-address.ts'
 import { INCIDENT_MODULES, incidentCode } from '../incidents/incident-code.ts'
 import { lessonScripts } from '../lessons/lesson-scripts.ts'
+import { puzzleScripts, switchPuzzleScripts } from '../puzzle/puzzle-scripts.ts'
+import type { PuzzleSource } from '../puzzle/read-puzzles.ts'
+import type { Trail } from '../puzzle/trail.ts'
 import { chunk, dataScript, type KitModules, without } from '../workers/chunks.ts'
 import { COMPILER } from '../workers/compiler-chunk.ts'
 import { pageCode } from '../workers/page-code.ts'
@@ -33,13 +36,26 @@ const TAINTED_NODE = 'extras/site/cluster/tainted-node.yaml'
 const STEP_SCENARIO = ['extras/site/editor/step-scenario.ts', 'kit/course/runner/demos/script-demo.ts']
 const MIGRATE_WORK = ['extras/site/saved-work/migrate-work.ts', GLOBALS]
 
-export async function editorFiles(
-  root: string,
-  labs: readonly LazyLab[],
-  chapters: readonly Chapter[],
-  sources: Sources,
-): Promise<Recipes> {
-  const collector = createCollector(root, await computedModules(root))
+export interface Course {
+  readonly root: string
+  readonly isServed: boolean
+  readonly labs: readonly LazyLab[]
+  readonly chapters: readonly Chapter[]
+  readonly puzzles: readonly PuzzleSource[]
+  readonly trail: Trail
+  readonly sources: Sources
+}
+
+export async function editorFiles({
+  root,
+  isServed,
+  labs,
+  chapters,
+  puzzles,
+  trail,
+  sources,
+}: Course): Promise<Recipes> {
+  const collector = createCollector(root, await computedModules(root), { keepsComments: isServed })
   const runner = lazy(() => collector.modulesOf(RUNNER))
   const cluster = lazy(() => collector.modulesOf(CLUSTER))
   const modules: KitModules = { collector, runner, cluster }
@@ -61,6 +77,8 @@ export async function editorFiles(
     ...labs.flatMap((lab) => labScripts(root, lab, modules, changedSteps)),
     ...lessonScripts(root, chapters, labs, modules),
     ...pageScripts(root, labs),
+    ...puzzleScripts(root, puzzles),
+    ...switchPuzzleScripts(trail),
   ])
 }
 

@@ -7,14 +7,15 @@ import { neededImports } from '#course/stubs/missing-imports.ts'
 import { type Passage, readSolution } from '#course/stubs/solution-text.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import type { Collector, ModuleTexts } from '#pages/linker/collect-modules.ts'
-import type {
-  ChangedStep,
-  LabContent,
-  LabData,
-  LazyLab,
-  SolutionText,
-  SolutionTexts,
-  Texts,
+import {
+  type ChangedStep,
+  importableScript,
+  type LabContent,
+  type LabData,
+  type LazyLab,
+  type SolutionText,
+  type SolutionTexts,
+  type Texts,
 } from '../course-data/lab-data.ts'
 import { lazy, type Recipe } from '../course-data/recipes.ts'
 import { chunk, dataScript, type KitModules, without } from '../workers/chunks.ts'
@@ -32,17 +33,18 @@ export function labScripts(
     const wholeSteps = content().lab.steps.filter(({ whole }) => whole)
     return without(await tests(), await testModules(root, collector, content(), wholeSteps))
   })
-  const labData = async (): Promise<LabData> => {
-    const inWhole = new Map([...(await wholeTests()), ...without(await tests(), kitOf(await cluster()))])
-    const importable = importableOf(lab, await tests())
-    return { ...content(), importable, importableInWhole: importableOf(lab, inWhole), changedSteps }
-  }
+  const importable = async () => importableOf(lab, await tests())
+  const importableInWhole = async () =>
+    importableOf(lab, new Map([...(await tests()), ...(await wholeTests()), ...kitOf(await cluster())]))
+  const labData = (): LabData => ({ ...content(), changedSteps })
   const solutions = [
     dataScript(`${name}-solutions`, () => solutionTexts(root, content())),
     dataScript(`${name}-solution-files`, () => solutionFiles(root, content())),
   ]
   return [
-    [`${name}.js`, async () => `kitLab = ${JSON.stringify(await labData())}`],
+    [`${name}.js`, () => `kitLab = ${JSON.stringify(labData())}`],
+    dataScript(importableScript(lab, false), importable),
+    dataScript(importableScript(lab, true), importableInWhole),
     chunk(`${name}-tests`, async () => without(await runner(), await tests())),
     chunk(`${name}-whole-tests`, async () => without(await runner(), without(await cluster(), await wholeTests()))),
     ...(hasSolutions ? solutions : []),

@@ -17,7 +17,7 @@ const SCRIPT_OR_STYLES = /<(script src|link rel="stylesheet" href)="[^"]+/g
 
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const files = new Map<string, Content>()
-  for (const group of siteRecipes(root, new URL('./page/written-site.ts', import.meta.url))) {
+  for (const group of siteRecipes(root, { isServed: false })) {
     for (const [name, make] of await group()) {
       // The progress line can move.
       await yieldToTimers()

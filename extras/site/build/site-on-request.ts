@@ -4,7 +4,7 @@ import type { ServedFiles } from './serve-site.ts'
 import { siteRecipes } from './site-recipes.ts'
 
 export function siteOnRequest(root: string): ServedFiles {
-  const groups = siteRecipes(root, new URL('./page/served-site.ts', import.meta.url))
+  const groups = siteRecipes(root, { isServed: true })
   const made = new Map<string, Content | Promise<Content>>()
   return {
     async get(name) {

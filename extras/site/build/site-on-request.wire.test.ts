@@ -4,6 +4,7 @@
  * @module-tag slow
  */
 import type { AddressInfo } from 'node:net'
+import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { builtSite } from '../tests/built-site.ts'
@@ -16,16 +17,23 @@ async function serve(files: ServedFiles): Promise<(name: string) => Promise<Resp
   return (name) => fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`)
 }
 
-it('makes the same files as npm run site, but no offline copy', async () => {
+function unpack(script: string): string {
+  return gunzipSync(Buffer.from(script.split("'").at(-2)!, 'base64')).toString()
+}
+
+it('makes the same pages and data as npm run site, but no offline copy', async () => {
   const written = await builtSite()
   const get = await serve(siteOnRequest(repositoryRoot))
   const solution = [...written.keys()].find((name) => name.startsWith('solution-'))!
   const pages = [solution, 'lab-3.3.html', 'read-3.3.html', 'lesson-scheduler-1.html', 'incident-1.html', 'index.html']
-  const scripts = ['lab-3-tests.js', 'lab-3-solutions.js', 'chapter-scheduler-data.js', 'site.css']
+  const scripts = ['lab-3.js', 'lab-3-importable.js', 'lab-3-solutions.js', 'chapter-scheduler-data.js', 'site.css']
 
   const texts = await Promise.all([...pages, ...scripts].map(async (name) => [name, await (await get(name)).text()]))
 
   for (const [name, text] of texts) expect(text, name).toBe(String(written.get(name!)).replace(/\?v=\w{8}"/g, '"'))
+  // The served modules keep their comments, and a comment must not look like an import.
+  const modulesIn = (script: unknown) => Object.keys(JSON.parse(unpack(String(script)))).sort()
+  expect(modulesIn(await (await get('cluster.js')).text())).toEqual(modulesIn(written.get('cluster.js')))
   expect((await get('service-worker.js')).status).toBe(404)
 })
 

@@ -1,5 +1,6 @@
 /** The recipes for all files that the written and the served site have in common. */
 
+import { loadModule } from '#cli/launch/add-ons.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#lessons/engine/read-chapters.ts'
@@ -42,8 +43,9 @@ const NO_SUCH_PAGE = `<article>
 <p><a class="begin" href="map.html">Open the map</a></p>
 </article>`
 
-/** @param mainScript the entry of the script that all pages load */
-export function siteRecipes(root: string, mainScript: URL): RecipeGroup[] {
+/** @param isServed the site is for a browser on this machine, and not for a folder or a host */
+export function siteRecipes(root: string, { isServed }: { readonly isServed: boolean }): RecipeGroup[] {
+  const mainScript = new URL(isServed ? './page/served-site.ts' : './page/written-site.ts', import.meta.url)
   const catalog = readCatalog(root)
   const pages = readGuidePages(root)
   const book = readBook(root, catalog, pages, hasPuzzles(root))
@@ -93,11 +95,9 @@ export function siteRecipes(root: string, mainScript: URL): RecipeGroup[] {
     ...switchesScripts(root),
   ])
   const forRunningCode = lazy(async () => {
-    // These modules bring the compilers and the whole simulation, for which the first page should not wait.
-    const { editorFiles } = await import('./editor-files.ts')
-    const { puzzleScripts, switchPuzzleScripts } = await import('../puzzle/puzzle-scripts.ts')
-    const ofEditor = await editorFiles(root, labs, chapters, sources())
-    return new Map([...ofEditor, ...puzzleScripts(root, puzzles), ...switchPuzzleScripts(trail)])
+    // This module brings the compilers and the whole simulation. It has a bundle of its own, for which no text waits.
+    const { editorFiles } = await loadModule<typeof import('./editor-files.ts')>('extras/site/build/editor-files.ts')
+    return editorFiles({ root, isServed, labs, chapters, puzzles, trail, sources: sources() })
   })
   const ofSolution = lazy(
     () => new Map(labs.flatMap(({ content }) => solutionPages(root, content(), book)).map(recipeOf)),

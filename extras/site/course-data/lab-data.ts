@@ -16,10 +16,6 @@ export interface LabData {
   /** By the id of a step. */
   readonly demos: Readonly<Record<string, DemoSource | undefined>>
   readonly hasSolutions: boolean
-  /** The files of the kit and the given files that a learner's code can import in a page. */
-  readonly importable: readonly string[]
-  /** Those that only a whole component can import: its page has the simulated cluster. */
-  readonly importableInWhole: readonly string[]
   /** These are the changed steps of all labs. */
   readonly changedSteps: readonly ChangedStep[]
 }
@@ -75,12 +71,20 @@ export interface SavedFile {
   readonly stub: string
 }
 
-/** The data of a lab before the modules of its tests are collected. */
-export type LabContent = Omit<LabData, 'importable' | 'importableInWhole' | 'changedSteps'>
+/** The data that depends on this lab alone. */
+export type LabContent = Omit<LabData, 'changedSteps'>
 
 /** The content of a lab takes a moment, because its stubs are generated. So it is made when a page needs it. */
 export interface LazyLab {
   readonly lab: Lab
   readonly hasSolutions: boolean
   readonly content: () => LabContent
+}
+
+/**
+ * The script that lists the files of the kit, and the given files, that a learner's code can import in a page. A whole
+ * component can import more, because its page has the simulated cluster.
+ */
+export function importableScript(lab: Pick<Lab, 'number'>, isWhole: boolean): string {
+  return `lab-${lab.number}${isWhole ? '-whole' : ''}-importable`
 }

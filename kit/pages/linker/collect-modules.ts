@@ -25,8 +25,15 @@ export interface Collector {
   modulesOf(entries: readonly string[]): Promise<ModuleTexts>
 }
 
-/** @param replaced texts of files that need more than a browser has, by path */
-export function createCollector(root: string, replaced: ReadonlyMap<string, string> = new Map()): Collector {
+/**
+ * @param replaced texts of files that need more than a browser has, by path
+ * @param keepsComments to remove them takes as long as all the rest, which pays only if the modules cross a network
+ */
+export function createCollector(
+  root: string,
+  replaced: ReadonlyMap<string, string> = new Map(),
+  { keepsComments = false } = {},
+): Collector {
   const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { imports: ImportPatterns }
   const compiled = new Map<string, { text: string; needs: readonly string[] }>()
   const packages = new Map<string, Promise<string>>()
@@ -34,7 +41,8 @@ export function createCollector(root: string, replaced: ReadonlyMap<string, stri
   const compile = (path: string) => {
     let module = compiled.get(path)
     if (!module) {
-      const text = compileModule(withoutComments(replaced.get(path) ?? readFileSync(join(root, path), 'utf8')), path)
+      const source = replaced.get(path) ?? readFileSync(join(root, path), 'utf8')
+      const text = compileModule(keepsComments ? source : withoutComments(source), path)
       module = { text, needs: importsOf(text).map((specifier) => resolveImport(specifier, path, imports)) }
       compiled.set(path, module)
     }

@@ -1,8 +1,7 @@
 /**
  * Asks the language service, which starts in a Worker of its own with the first question. The editor works without it.
  */
-import type { Lab, Step } from '#course/catalog.ts'
-import type { LabData, Texts } from '../../course-data/lab-data.ts'
+import type { Texts } from '../../course-data/lab-data.ts'
 import { COMPILER } from '../../workers/compiler-chunk.ts'
 import { loadChunk, loadText, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'
@@ -15,10 +14,17 @@ export type AskTypes = <Method extends LanguageRequest['method']>(
   ...args: Parameters<LanguageService[Method]>
 ) => Promise<ReturnType<LanguageService[Method]> | undefined>
 
+export interface LanguageScope {
+  readonly labNumber: number
+  /** The code of a whole component may also use the cluster's files. */
+  readonly isWhole: boolean
+  /** Resolves with the paths of the files that the learner's code can import. */
+  loadImportable(): Promise<readonly string[]>
+}
+
 /** @param labTexts the learner's files as they are now */
 export function createLanguageClient(
-  data: Pick<LabData, 'importable' | 'importableInWhole'> & { readonly lab: Pick<Lab, 'number'> },
-  step: Pick<Step, 'whole'>,
+  { labNumber, isWhole, loadImportable }: LanguageScope,
   labTexts: () => Texts,
   showStatus: (text: string) => void,
 ): AskTypes {
@@ -27,11 +33,10 @@ export function createLanguageClient(
 
   async function start(): Promise<RunningProgram<void> | undefined> {
     showStatus('Loading types …')
-    const names = ['package-types', 'kit-sources', `lab-${data.lab.number}-sources`]
-    if (step.whole) names.push('cluster-sources')
+    const names = ['package-types', 'kit-sources', `lab-${labNumber}-sources`]
+    if (isWhole) names.push('cluster-sources')
     try {
-      await download(names)
-      const roots = [...data.importable, ...(step.whole ? data.importableInWhole : [])]
+      const roots = await download(names)
       const input: LanguageInput = { chunks: await Promise.all(names.map(loadText)), roots }
       const program = startProgram<void, never>({
         chunks: PROGRAM_CHUNKS,
@@ -48,11 +53,12 @@ export function createLanguageClient(
     }
   }
 
-  /** If it fails, the next question starts again, because the network may be back by then. */
-  async function download(sources: readonly string[]): Promise<void> {
+  /** Resolves with the importable files. If it fails, the next question starts again, because the network may be back by then. */
+  async function download(sources: readonly string[]): Promise<readonly string[]> {
     try {
       await Promise.all(sources.map(loadChunk))
       await Promise.all(PROGRAM_CHUNKS.map(loadChunk))
+      return await loadImportable()
     } catch (error) {
       started = undefined
       throw error

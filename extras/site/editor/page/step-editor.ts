@@ -11,7 +11,7 @@ import { flowingComments } from '../../code/page/flowing-comments.ts'
 import { createLanguageClient } from '../../code/page/language-client.ts'
 import { typedCode } from '../../code/page/typed-code.ts'
 import { createVersionList } from '../../code/page/version-list.ts'
-import type { SiteData, Texts } from '../../course-data/lab-data.ts'
+import { importableScript, type SiteData, type Texts } from '../../course-data/lab-data.ts'
 import { parseSourceAddress, type SourcePlace } from '../../course-data/source-address.ts'
 import { isOutdated } from '../../saved-work/is-outdated.ts'
 import { takeNewChanges } from '../../saved-work/page/changed-steps.ts'
@@ -22,6 +22,7 @@ import { createSavedMark, createStorageNotice } from '../../saved-work/page/stor
 import { prepareUndo } from '../../saved-work/page/undo.ts'
 import { importWork, updateWork } from '../../saved-work/page/update-work.ts'
 import { type Say, UNDONE, workTools } from '../../saved-work/page/work-tools.ts'
+import { loadJson } from '../../workers/page/start-worker.ts'
 import type { JudgedStep } from '../run-step.ts'
 import { offerCommands } from './guide-terminal.ts'
 import { createHelp } from './help.ts'
@@ -51,7 +52,10 @@ const panes = arrangePanes(screen)
 const message = html('div', { id: 'message', role: 'status' })
 const say: Say = (...sentences) => message.replaceChildren(...sentences.map((each) => html('p', {}, each)))
 const typesStatus = html('span', { id: 'types-status' })
-const askTypes = createLanguageClient(data, step, labTexts, (text) => typesStatus.replaceChildren(text))
+const isWhole = Boolean(step.whole)
+const loadImportable = () => loadJson<string[]>(importableScript(data.lab, isWhole))
+const scope = { labNumber: data.lab.number, isWhole, loadImportable }
+const askTypes = createLanguageClient(scope, labTexts, (text) => typesStatus.replaceChildren(text))
 const parts = createPartList(data, step, labTexts, open)
 const runPanel = createRunPanel(data, step, {
   labTexts,

@@ -53,10 +53,9 @@ export function createLessonEditor(
   const notice = html('div', { id: 'notice', role: 'status' })
   const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each) => html('p', {}, each)))
   const typesStatus = html('span', { id: 'types-status' })
-  const lab = { lab: { number: Number.parseInt(chapter.lab, 10) }, importable, importableInWhole: [] }
+  const scope = { labNumber: Number.parseInt(chapter.lab, 10), isWhole: true, loadImportable: async () => importable }
   const askTypes = createLanguageClient(
-    lab,
-    { whole: true },
+    scope,
     () => ({ [file]: text() }),
     (status) => typesStatus.replaceChildren(status),
   )

@@ -10,13 +10,14 @@ import { openBrowser } from '#testing/open-browser.ts'
 import type { Benchmark } from '#tests/bench/benchmark.ts'
 
 const TEXTS = ['read-3.3.html', 'read-1.1.html', 'read-probes.html', 'read-2.4.html', 'lab-5.html']
+const STEP = '4.3'
 const TIMEOUT_MS = 60_000
 
 export const servedSite: Benchmark = {
   name: 'served-site',
   about:
     'npm run guide -- --serve in Chromium: from the command to the front page, and then ' +
-    'to the text of some chapters and guides, to the first hits of a search, and to the first verdict of a step',
+    'to the text of some chapters and guides, to the first hits of a search, and to the editor of a step and its first verdict',
 
   async run({ quick, signal, progress, measured, cleanup }) {
     const profile = mkdtempSync(join(tmpdir(), 'served-site-'))
@@ -57,9 +58,11 @@ export const servedSite: Benchmark = {
         await page.type('#query', 'evicted')
         await page.waitForSelector('#found li a')
       })
-      await time('from opening step 3.3 to its first verdict', async () => {
-        await read(`${site}lab-3.3.html`)
+      await time(`the editor of step ${STEP}`, async () => {
+        await read(`${site}lab-${STEP}.html`)
         await page.waitForSelector('.cm-content')
+      })
+      await time('its first Run', async () => {
         await page.click('#run')
         await page.waitForSelector('.verdict.open')
       })
