@@ -62,6 +62,12 @@ it.each(['zebra', '(*[', ''])('says that nothing has the words of %j', (query) =
   expect(noteOn(search(query))).toBe('Nothing has these words.')
 })
 
+it('lists an entry for a query in quotation marks only if it has that phrase', () => {
+  expect(search('"two leaders"').entries.map(({ page }) => page)).toEqual(['Elections'])
+  expect(search('leaders split').entries).not.toEqual([])
+  expect(search('"leaders split"').entries).toEqual([])
+})
+
 it('does not judge hits that have only some of the words', () => {
   const answer = search('Error: the object has been deleted by a zebra')
   expect(answer.passages).not.toEqual([])

@@ -82,7 +82,10 @@ function findStep(id: string, sections: readonly Section[]): Match[] {
 function matchingEntries(query: string, ranked: readonly Ranked[]): Match[] {
   const minScore = (ranked[0]?.score ?? 0) * MIN_SHARE_OF_BEST_SCORE
   const matching = ranked.filter(({ section, score }) => isEntry(section) && score >= minScore)
-  return matching.map(({ section }) => ({ ...section, query }))
+  const entries = matching.map(({ section }) => ({ ...section, query }))
+  // Whoever puts the whole query in quotation marks wants these words, and no entry that shares some of them.
+  const isPhrase = query.replace(QUOTED, '').trim() === ''
+  return isPhrase ? entries.filter((entry) => wordsIn(entry).includes(spaced(query))) : entries
 }
 
 /** Those come first that quote the whole query, its words in quotation marks, or most of a message. */
