@@ -5,7 +5,7 @@
  * @module-tag own-process
  */
 import { spawn } from 'node:child_process'
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -161,6 +161,8 @@ it('goes on where a learner of the release 53904300 is, with their own file', as
 })
 
 it('merges a download of that release into the folder, and takes it back', async () => {
+  // An earlier test has passed the chapter's step, and a lesson's file does not replace such work.
+  for (const note of globSync('labs/*/src/passed-*.txt', { cwd: root })) rmSync(join(root, note))
   writeFiles(root, [
     [FILE, '// The work in the folder.\n'],
     ['my-labs.zip', Buffer.from(RELEASED_LESSONS.downloadBase64, 'base64')],
