@@ -58,7 +58,7 @@ export async function measureSaves(context: BenchContext, runtime: string): Prom
       for (let run = 0; run < (context.quick ? 1 : 3); run++) {
         const save = () => cluster.saveWithLine(`labs/${file}`, symbol, `// Run ${run}`)
         context.measured({ what, unit: 's', value: await secondsToFirstCall(save) })
-        await cluster.says(LABS_THAT_STORE.includes(lab) ? /your new code/ : /^Step /m)
+        await cluster.says(LABS_THAT_STORE.includes(lab) ? /your new code/ : /^Step |passes its tests/m)
         // The process of the tests needs a moment to end.
         await sleep(1_000)
         const restart = () => sendComponentRequest(readState(directory)?.controlSocket, 'reload', component)
