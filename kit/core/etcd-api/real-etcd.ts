@@ -19,15 +19,17 @@ export interface RealEtcd {
 export interface RealEtcdOptions {
   /** A snapshot file, from which its data is made. Needs etcdutl or etcdctl. */
   readonly snapshot?: string
+  /** The program's file. Default: `etcd` from the PATH. */
+  readonly program?: string
 }
 
-export async function startRealEtcd({ snapshot }: RealEtcdOptions = {}): Promise<RealEtcd> {
+export async function startRealEtcd({ snapshot, program = 'etcd' }: RealEtcdOptions = {}): Promise<RealEtcd> {
   const directory = await mkdtemp(join(tmpdir(), 'real-etcd-'))
   const endpoint = `http://127.0.0.1:${await freePort()}`
   const peer = `http://127.0.0.1:${await freePort()}`
   if (snapshot) restore(snapshot, { directory, peer })
   const child = spawn(
-    'etcd',
+    program,
     [
       '--name',
       'real',
