@@ -36,7 +36,7 @@ import { kindRows } from '#tests/apiserver/testing/all-kinds.ts'
 
 const SOURCES = ['labs/02-apiserver/given', 'solutions/02-apiserver', 'kit/core']
 /** These read declarations and flags, and no requests. */
-const NOT_OF_CLIENTS = /\/(generate-[\w-]+|read-declarations|messages|types)\.ts$|test/
+const NOT_OF_CLIENTS = /\/(read-descriptions|messages|types)\.ts$|test/
 
 /** The search compares the times of these lengths. It may suspect linear code: that costs time, but is no error. */
 const SHORT = 256

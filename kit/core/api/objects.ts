@@ -1,6 +1,6 @@
 /**
- * The shapes of API objects. Kinds come from `kubernetes-types` (JSON-shaped types with upstream's field descriptions);
- * this file adds what is true of every object that has been stored.
+ * The shapes of API objects. Kinds come from `kubernetes-types` (JSON-shaped types with upstream's field descriptions),
+ * and their newer fields from `schemas/added-types.ts`. This file adds what is true of every object that has been stored.
  */
 import type { ObjectMeta as ApiObjectMeta, OwnerReference } from 'kubernetes-types/meta/v1.js'
 
@@ -25,6 +25,7 @@ export type * from 'kubernetes-types/policy/v1.js'
 export type { ClusterRole } from 'kubernetes-types/rbac/v1.js'
 export type * from 'kubernetes-types/scheduling/v1.js'
 export type * from 'kubernetes-types/storage/v1.js'
+export type {} from './schemas/added-types.ts'
 
 /** Any API object, before its kind is known. */
 export interface ApiObject {

@@ -1,70 +1,96 @@
 /**
  * The schema of every kind and of its parts, as JSON text, by its name in OpenAPI: "io.k8s.api.core.v1.Pod".
  *
- * Read from the installed package `kubernetes-types`, with what that lacks. Bundles contain the result (`embed-schemas.ts`), so that
- * starting up reads no declarations.
+ * The structure is that of `go-types.ts`, and the descriptions come from an installed package. Bundles contain the result
+ * (`embed-schemas.ts`), so that starting up reads no declarations.
  */
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
-import { kindsDescribedHere, missingFields } from './missing-fields.ts'
-import { readDeclarations } from './read-declarations.ts'
-import type { Schema } from './schema.ts'
+import { memoize } from '#kit/memoize.ts'
+import { type GoField, goFieldsOf, hasGoStruct } from './go-structs.ts'
+import { goPackages, goStructs } from './go-types.ts'
+import { OWN_DESCRIPTIONS } from './own-descriptions.ts'
+import { readDescriptions } from './read-descriptions.ts'
+import type { Field, Schema } from './schema.ts'
 
-/** Declaration file (without ".d.ts") → prefix of the names of its schemas in upstream's OpenAPI. */
-const PREFIXES: Readonly<Record<string, string>> = {
-  'api/resource': 'io.k8s.apimachinery.pkg.api.resource',
-  'apiextensions/v1': 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1',
-  'autoscaling/v2': 'io.k8s.api.autoscaling.v2',
-  'meta/v1': 'io.k8s.apimachinery.pkg.apis.meta.v1',
-  runtime: 'io.k8s.apimachinery.pkg.runtime',
-  ...Object.fromEntries(
-    [
-      'admissionregistration',
-      'apps',
-      'authentication',
-      'authorization',
-      'autoscaling',
-      'batch',
-      'certificates',
-      'coordination',
-      'core',
-      'discovery',
-      'events',
-      'flowcontrol',
-      'networking',
-      'node',
-      'policy',
-      'rbac',
-      'scheduling',
-      'storage',
-    ].map((group) => [`${group}/v1`, `io.k8s.api.${group}.v1`]),
-  ),
+const SCALARS: Readonly<Record<string, string>> = {
+  bool: 'boolean',
+  int32: 'integer',
+  int64: 'integer',
+  float64: 'number',
+  time: 'time',
+  microtime: 'time',
+  quantity: 'quantity',
+  'int-or-string': 'int-or-string',
+  'string-list': '[]string',
 }
 
-function readSchemas(): Map<string, Schema> {
-  const folder = dirname(createRequire(import.meta.url).resolve('kubernetes-types/package.json'))
-  const schemas = new Map(
-    Object.entries(PREFIXES).flatMap(([module, prefix]) =>
-      readDeclarations(
-        readFileSync(join(folder, `${module}.d.ts`), 'utf8'),
-        prefix,
-        (file) => PREFIXES[join(dirname(module), file).replaceAll('\\', '/')]!,
-      ),
-    ),
-  )
-  for (const [name, fields] of Object.entries(missingFields)) {
-    const known = schemas.get(name) ?? { description: '', type: 'object', fields: {} }
-    const sorted = Object.entries({ ...known.fields, ...fields }).sort(([a], [b]) => (a < b ? -1 : 1))
-    schemas.set(name, { ...known, fields: Object.fromEntries(sorted), ...kindsDescribedHere[name] })
+const RAW_EXTENSION = 'io.k8s.apimachinery.pkg.runtime.RawExtension'
+
+/** The other types that hold any JSON, by the package that uses them. */
+const RAW_TYPES: Readonly<Record<string, string>> = {
+  'apiextensions/v1': 'apiextensions/v1.JSON',
+  'meta/v1': 'meta/v1.FieldsV1',
+}
+
+/** In JSON, each of these is one of two things, and not a struct with both. */
+const UNION = /\.JSONSchemaPropsOr/
+
+const descriptionsIn = memoize(readDescriptions)
+
+/** "io.k8s.api.core.v1.Pod" for "core/v1.Pod". */
+function schemaNameOf(struct: string): string {
+  const [module = '', name] = struct.split('.')
+  return `${goPackages[module]!.schemas}.${name}`
+}
+
+function descriptionOf(struct: string, field?: string): string {
+  const [module = '', name = ''] = struct.split('.')
+  const upstream = descriptionsIn(module).get(name)
+  if (!field) return OWN_DESCRIPTIONS[struct] ?? upstream?.description ?? ''
+  return OWN_DESCRIPTIONS[`${struct}.${field}`] ?? upstream?.fields[field] ?? ''
+}
+
+function fieldTypeOf(goType: string, module: string): string {
+  const [, containers = '', item = ''] = /^((?:\[\]|map )*)(.*)$/.exec(goType)!
+  if (item === 'raw') return containers + (RAW_TYPES[module] ? schemaNameOf(RAW_TYPES[module]) : RAW_EXTENSION)
+  // Bytes, durations and named types that are not structs are strings in JSON.
+  return containers + (SCALARS[item] ?? (hasGoStruct(item) ? schemaNameOf(item) : 'string'))
+}
+
+function schemaOf(struct: string): Schema {
+  const [module = '', kind = ''] = struct.split('.')
+  const goFields = UNION.test(struct) ? new Map<string, GoField>() : goFieldsOf(schemaNameOf(struct))
+  const fields: [string, Field][] = []
+  for (const { name, type, isRequired } of goFields.values()) {
+    if (name === '*') continue
+    const description = descriptionOf(struct, name)
+    fields.push([name, { type: fieldTypeOf(type, module), description, ...(isRequired && { required: true }) }])
   }
-  return schemas
+  const isKind = goFields.get('*')?.isKind
+  for (const name of isKind ? ['apiVersion', 'kind'] : []) {
+    // These two have the same description in every kind.
+    fields.push([name, { type: 'string', description: descriptionOf('core/v1.Pod', name) }])
+  }
+  const groupVersionKind = { group: goPackages[module]!.group, version: module.split('/')[1]!, kind }
+  return {
+    description: descriptionOf(struct),
+    type: fields.length > 0 ? 'object' : 'any',
+    fields: Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))),
+    ...(isKind && module !== 'meta/v1' && { groupVersionKind }),
+  }
 }
 
-export const schemaTexts: Readonly<Record<string, string>> = Object.fromEntries(
-  [...readSchemas()].map(([name, schema]) => [name, JSON.stringify(schema)]),
-)
+const structs = [...Object.keys(goStructs), ...Object.values(RAW_TYPES)]
+const rawExtension: Schema = {
+  description: readDescriptions('runtime').get('RawExtension')?.description ?? '',
+  type: 'any',
+  fields: {},
+}
+
+export const schemaTexts: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(structs.map((struct) => [schemaNameOf(struct), JSON.stringify(schemaOf(struct))])),
+  [RAW_EXTENSION]: JSON.stringify(rawExtension),
+}
 
 /** Another one for other schemas. */
 export const schemaDigest = createHash('sha256').update(JSON.stringify(schemaTexts)).digest('hex').slice(0, 32)

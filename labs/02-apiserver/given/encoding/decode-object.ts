@@ -11,9 +11,16 @@ import { isMap } from '#apiserver/patch/merge-patch.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { formatQuantity, isQuantity, parseQuantity, QuantityError } from '#kit/api/quantity.ts'
 import type { Resource } from '#kit/api/resources.ts'
+import {
+  alwaysWritten,
+  goFieldsOf,
+  goTypeOf,
+  isEmptyValue,
+  keepsEmpty,
+  namedTypeOf,
+} from '#kit/api/schemas/go-structs.ts'
 import { memoize } from '#kit/memoize.ts'
 import { customKindOf, type DecodedObject } from '../kinds/custom-kind.ts'
-import { alwaysWritten, goFieldsOf, goTypeOf, isEmptyValue, keepsEmpty, namedTypeOf } from '../schemas/go-structs.ts'
 import { type Field, OBJECT_META, schemaNamed, schemaNameOf } from '../schemas/schemas.ts'
 import { timeProblem } from './time-problem.ts'
 

@@ -5,8 +5,8 @@
  * Source: kubernetes `pkg/apis/<group>/<version>/{defaults,zz_generated.defaults}.go`.
  */
 import type { ApiObject } from '#kit/api/objects.ts'
+import { goFieldsOf } from '#kit/api/schemas/go-structs.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
-import { goFieldsOf } from '../schemas/go-structs.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf } from '../schemas/schemas.ts'
 import { customKindOf } from './custom-kind.ts'
 

@@ -5,7 +5,7 @@
  * Source: the tags `patchStrategy` and `patchMergeKey` of k8s.io/api, published in OpenAPI as `x-kubernetes-patch-…`.
  */
 import { resources } from '#kit/api/resources.ts'
-import { goFieldsOf } from '../schemas/go-structs.ts'
+import { goFieldsOf } from '#kit/api/schemas/go-structs.ts'
 import { OBJECT_META, schemaNamed, schemaNameOf } from '../schemas/schemas.ts'
 
 export interface PatchSchema {

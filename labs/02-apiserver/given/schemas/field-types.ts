@@ -1,7 +1,8 @@
 /** The field types of every kind, from the schemas and from upstream's Go types (go-structs.ts). */
+
+import { goFieldsOf } from '#kit/api/schemas/go-structs.ts'
 import type { FieldsOfKind, FieldType, KindFields, ListKey } from '#kit/contracts/field-types.ts'
 import { customKindOf } from '../kinds/custom-kind.ts'
-import { goFieldsOf } from './go-structs.ts'
 import { OBJECT_META, schemaNamed, schemaNameOf } from './schemas.ts'
 
 const LEAF: FieldType = { shape: 'leaf' }
@@ -72,7 +73,7 @@ function typeOf(type: string, ownership = ''): FieldType {
     return { shape: 'map', field: () => value }
   }
   if (!type.includes('.') || schemaNamed(type)?.type !== 'object') return LEAF
-  return goFieldsOf(type).has('*') && ownership !== 'parts' ? LEAF : structOf(type)
+  return goFieldsOf(type).get('*')?.ownership === 'whole' && ownership !== 'parts' ? LEAF : structOf(type)
 }
 
 /** @param ownership "by:containerPort,protocol=TCP" */

@@ -8,8 +8,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { ApiObject, OwnerReference } from '#kit/api/objects.ts'
+import { wordsOf } from '#kit/api/schemas/go-structs.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
-import { wordsOf } from '../schemas/go-structs.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf, valueAt } from '../schemas/schemas.ts'
 import { type FieldCheck, type FieldChecks, wordOf } from './checks.ts'
 import { forbiddenField, goValue, immutable, invalidValue } from './field-errors.ts'

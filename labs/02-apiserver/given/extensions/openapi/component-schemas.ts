@@ -1,7 +1,8 @@
 /** Our schemas in OpenAPI's words, and with them all that they refer to. */
+
+import { type GoField, goFieldsOf, wordsOf } from '#kit/api/schemas/go-structs.ts'
 import type { CustomResource } from '../../kinds/custom-kind.ts'
 import { keysOf } from '../../schemas/field-types.ts'
-import { type GoField, goFieldsOf, wordsOf } from '../../schemas/go-structs.ts'
 import { type Field, type Schema, schemaNamed } from '../../schemas/schemas.ts'
 import type { Schema as CustomSchema } from '../custom-resources/schema.ts'
 

@@ -3,8 +3,9 @@
  *
  * Source: k8s.io/api struct tags; WIRE "kubectl ≥ 1.32 sends protobuf".
  */
-import { type GoField, goStructNamed, hasGoStruct } from '../../schemas/go-structs.ts'
-import { goStructs } from '../../schemas/go-types.ts'
+import { apiVersionOf } from '#kit/api/resources.ts'
+import { type GoField, goStructNamed, hasGoStruct } from '#kit/api/schemas/go-structs.ts'
+import { goPackages } from '#kit/api/schemas/go-types.ts'
 
 export interface MessageField {
   readonly number: number
@@ -27,24 +28,12 @@ export interface Message {
 
 const parsed = new Map<string, Message>()
 
-/** The groups whose names are not "PACKAGE.k8s.io". */
-const GROUPS: Readonly<Record<string, string>> = {
-  core: '',
-  apps: 'apps',
-  autoscaling: 'autoscaling',
-  batch: 'batch',
-  flowcontrol: 'flowcontrol.apiserver.k8s.io',
-  policy: 'policy',
-  rbac: 'rbac.authorization.k8s.io',
-}
-
 /** The package of a version of a group: "core/v1" for "v1", "networking/v1" for "networking.k8s.io/v1". */
 const packages = new Map(
-  Object.keys(goStructs).map((message) => {
-    const [name = '', directory = '', version = ''] = /^(.*)\/(.*)\./.exec(message) ?? []
-    const group = GROUPS[directory] ?? `${directory}.k8s.io`
-    return [group ? `${group}/${version}` : version, name.slice(0, -1)]
-  }),
+  Object.entries(goPackages)
+    // The metrics have a duration, which our encoder lacks.
+    .filter(([, { group }]) => group !== 'metrics.k8s.io')
+    .map(([name, { group }]) => [apiVersionOf({ group, version: name.split('/')[1]! }), name]),
 )
 
 /** False for custom resources, and for the few groups whose messages are not in the table. */

@@ -1,13 +1,14 @@
 /**
- * The facts about fields that the schemas lack, from upstream's Go types: the number in protobuf, the name of the type (errors
- * show it), whether an empty value is kept, and how patches treat the field.
+ * Reads the generated description of the kinds, `go-types.ts`. For each field, it has the number in protobuf, the name of
+ * the type (errors show it), whether an empty value is kept, and how patches treat the field.
  *
- * `go-types.ts` holds a line per struct: "name 1 string!; ports 2 []core/v1.ServicePort by:port patch:merge:port". The words of a
- * field:
+ * A struct has one line: "name 1 string!; ports 2 []core/v1.ServicePort by:port patch:merge:port". The line of a list of objects
+ * is "list". The words of a field are:
  * - its name; "..." for a struct whose fields belong to its parent, "*" for the struct itself;
  * - its number;
  * - its type: "[]" makes a list, "map " a map from strings. "*" is a pointer in Go, so an empty value differs from a missing one. "!" is
  *   written in every object. All others leave no trace when they are empty;
+ * - "required" if OpenAPI says so. For the struct itself, "kind" says that it also has `apiVersion` and `kind`;
  * - how server-side apply divides it: "by:name" (a list whose items are identified by `name`), "by:containerPort,protocol=TCP"
  *   (two keys, one with a default), "set", "whole" (one field), "parts" (divided, though its type says whole);
  * - how a strategic merge patch treats it: "patch:merge:name".
@@ -15,7 +16,7 @@
  * Source: the comments and tags of k8s.io/api; Go `encoding/json` (omitempty).
  */
 import { goEnums, goStructs } from './go-types.ts'
-import type { Field } from './schemas.ts'
+import type { Field } from './schema.ts'
 
 export interface GoField {
   readonly name: string
@@ -24,6 +25,9 @@ export interface GoField {
   readonly type: string
   readonly isPointer: boolean
   readonly isAlwaysWritten: boolean
+  readonly isRequired: boolean
+  /** Only for "*". */
+  readonly isKind: boolean
   /** "by:name", "set", "whole", "parts"; "" if the type decides. */
   readonly ownership: string
   /** "merge", "retainKeys", "merge,retainKeys", "replace"; "" if a patch simply replaces the field. */
@@ -37,37 +41,39 @@ const byName = new Map<string, ReadonlyMap<string, GoField>>()
 
 /** @param name "apps/v1.Deployment" */
 export function hasGoStruct(name: string): boolean {
-  return lineOf(name) !== undefined
+  return Object.hasOwn(goStructs, name)
 }
 
-/** Lists of objects are not in the table: they all have the same two fields. */
-function lineOf(name: string): string | undefined {
-  if (Object.hasOwn(goStructs, name)) return goStructs[name]
-  const item = name.replace(/List$/, '')
-  return Object.hasOwn(goStructs, item) ? `metadata 1 meta/v1.ListMeta; items 2 []${item}!` : undefined
+function lineOf(name: string): string {
+  const line = hasGoStruct(name) ? goStructs[name]! : ''
+  if (line !== 'list') return line
+  return `* kind; metadata 1 meta/v1.ListMeta; items 2 []${name.replace(/List$/, '')}! required`
 }
 
 /** In the order of the source. */
 export function goStructNamed(name: string): readonly GoField[] {
   let fields = parsed.get(name)
   if (!fields) {
-    fields = (lineOf(name) ?? '').split('; ').filter(Boolean).map(parseField)
+    fields = lineOf(name).split('; ').filter(Boolean).map(parseField)
     parsed.set(name, fields)
   }
   return fields
 }
 
 function parseField(text: string): GoField {
-  const [, name = '', number = '', pointer, type = '', mark, words = ''] =
-    /^(\S+) (?:(\d+) (\*)?((?:map )?[^ !]+)(!)? ?)?(.*)$/.exec(text) ?? []
-  const [, strategy = '', mergeKey = ''] = /patch:([^:]+):?(.*)/.exec(words) ?? []
+  const [, name = '', number = '', pointer, type = '', mark, rest = ''] =
+    /^(\S+) (?:(\d+) (\*)?((?:\[\]|map )*[^ !]+)(!)? ?)?(.*)$/.exec(text) ?? []
+  const words = rest.split(' ')
+  const [, strategy = '', mergeKey = ''] = words.find((word) => word.startsWith('patch:'))?.split(':') ?? []
   return {
     name,
     number: Number(number),
     type,
     isPointer: pointer !== undefined,
     isAlwaysWritten: mark !== undefined,
-    ownership: words.replace(/ ?patch:.*/, ''),
+    isRequired: words.includes('required'),
+    isKind: words.includes('kind'),
+    ownership: words.find((word) => /^(by:|set$|whole$|parts$)/.test(word)) ?? '',
     patchStrategy: strategy,
     patchMergeKey: mergeKey,
   }
