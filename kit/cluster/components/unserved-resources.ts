@@ -4,4 +4,16 @@
  *
  * The names are those of `kubectl api-resources`, with the group.
  */
-export const UNSERVED_RESOURCES: readonly string[] = ['volumeattachments.storage.k8s.io', 'ingresses.networking.k8s.io']
+export const UNSERVED_RESOURCES: readonly string[] = [
+  'deviceclasses.resource.k8s.io',
+  'devicetaintrules.resource.k8s.io',
+  'ingresses.networking.k8s.io',
+  'ipaddresses.networking.k8s.io',
+  'resourceclaims.resource.k8s.io',
+  'resourceclaimtemplates.resource.k8s.io',
+  'resourceslices.resource.k8s.io',
+  'servicecidrs.networking.k8s.io',
+  'storageversionmigrations.storagemigration.k8s.io',
+  'volumeattachments.storage.k8s.io',
+  'volumeattributesclasses.storage.k8s.io',
+]

@@ -9,14 +9,14 @@
 import { createHash } from 'node:crypto'
 import { toRfc3339 } from '#apiserver/deletion.ts'
 import { familyOf } from '#kit/api/ip-address.ts'
-import type { ApiObject } from '#kit/api/objects.ts'
+import type { ApiObject, ServiceCIDR } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { RequestHeaderOptions } from '../http/credentials.ts'
 import { SYSTEM_CLASSES } from '../kinds/priority-class.ts'
 import { addressAt, parseIpRanges } from '../services/cluster-ips.ts'
 import { SERVICES } from '../storage/keys.ts'
 import type { ApiContext } from '../verbs/context.ts'
-import { ensure, ensureFields } from './ensure.ts'
+import { ensure, ensureFields, repair } from './ensure.ts'
 import { flowSchemas, localApiServices, priorityLevels } from './seed-objects.ts'
 
 const IDENTITY_LEASE_SECONDS = 3600
@@ -120,8 +120,26 @@ export async function bootstrap(context: ApiContext, options: BootstrapOptions):
   await Promise.all(SYSTEM_CLASSES.map((one) => ensure(context, resources.priorityClasses, { ...one })))
   const { service, endpoints, endpointSlice } = kubernetesService(options)
   await ensure(context, resources.services, service)
+  await ensureServiceRanges(context, options.serviceClusterIpRange.split(','))
   await ensureFields(context, resources.endpoints, endpoints, ['subsets'])
   await ensureFields(context, resources.endpointSlices, endpointSlice, ['endpoints', 'ports'])
+}
+
+/** Shows clients from which ranges Services get their addresses. A cluster that becomes dual-stack gets a second one. */
+async function ensureServiceRanges(context: ApiContext, cidrs: string[]): Promise<void> {
+  const ready = {
+    type: 'Ready',
+    status: 'True',
+    reason: '',
+    message: 'Kubernetes default Service CIDR is ready',
+    lastTransitionTime: toRfc3339(context.clock.now()),
+  }
+  const ranges = { metadata: { name: 'kubernetes' }, spec: { cidrs }, status: { conditions: [ready] } }
+  await ensure(context, resources.serviceCidrs, ranges)
+  await repair(context, resources.serviceCidrs, ranges, (current) => {
+    const stored = (current as ServiceCIDR).spec?.cidrs ?? []
+    return stored.every((range, index) => range === cidrs[index]) ? { ...current, spec: { cidrs } } : current
+  })
 }
 
 /**

@@ -18,6 +18,7 @@ const retention: Part = { whenDeleted: 'Retain', whenScaled: 'Retain' }
 
 const DEFAULTS: Readonly<Record<string, Part>> = {
   'admissionregistration.v1.MatchResources': matching,
+  'admissionregistration.v1.MutatingAdmissionPolicySpec': { failurePolicy: 'Fail' },
   'admissionregistration.v1.MutatingWebhook': { ...webhook, reinvocationPolicy: 'Never' },
   'admissionregistration.v1.NamedRuleWithOperations': { scope: '*' },
   'admissionregistration.v1.RuleWithOperations': { scope: '*' },

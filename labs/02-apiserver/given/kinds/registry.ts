@@ -8,6 +8,7 @@
 import { resources } from '#kit/api/resources.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { autoscalingRows } from './autoscaler.ts'
+import { certificateRows } from './certificates.ts'
 import { clusterRows } from './cluster.ts'
 import { configRows } from './config.ts'
 import { eventRows } from './event.ts'
@@ -16,6 +17,7 @@ import { networkRows, serviceRow } from './network.ts'
 import { podRow, podTemplateRow } from './pod.ts'
 import { rbacRows } from './rbac.ts'
 import { plainRow, virtualRow } from './row-parts.ts'
+import { storedOnlyRows } from './stored-only.ts'
 import { storageRows } from './volumes.ts'
 import { daemonSetRow, disruptionBudgetRow, replicaRows, statefulSetRow } from './workloads.ts'
 
@@ -40,6 +42,7 @@ const virtualRows: readonly KindRow[] = [
 const coreKinds: readonly KindRow[] = [
   ...autoscalingRows,
   ...batchRows,
+  ...certificateRows,
   ...clusterRows,
   ...configRows,
   plainRow(resources.controllerRevisions),
@@ -54,6 +57,7 @@ const coreKinds: readonly KindRow[] = [
   serviceRow,
   statefulSetRow,
   ...storageRows,
+  ...storedOnlyRows,
   ...virtualRows,
 ]
 
@@ -78,7 +82,9 @@ export const GROUP_PRIORITIES: Readonly<Record<string, number>> = {
   'coordination.k8s.io': 16_500,
   'node.k8s.io': 16_300,
   'discovery.k8s.io': 16_200,
+  'resource.k8s.io': 16_200,
   'flowcontrol.apiserver.k8s.io': 16_100,
+  'storagemigration.k8s.io': 15_800,
   'metrics.k8s.io': 100,
 }
 

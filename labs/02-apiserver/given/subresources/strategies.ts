@@ -34,6 +34,10 @@ const PROTECTED_METADATA: ReadonlyMap<string, readonly MetadataField[]> = new Ma
   ['flowschemas', ALL_METADATA],
   ['prioritylevelconfigurations', ALL_METADATA],
   ['apiservices', ALL_METADATA],
+  ['devicetaintrules', ALL_METADATA],
+  ['resourceclaims', ALL_METADATA],
+  ['servicecidrs', ALL_METADATA],
+  ['storageversionmigrations', ALL_METADATA],
   ['validatingadmissionpolicies', ALL_METADATA],
 ])
 

@@ -11,6 +11,7 @@ import type {
   ConfigMap,
   CoreEvent,
   FlowSchema,
+  PodCertificateRequest,
   PriorityLevelConfiguration,
   ResourceQuota,
   Secret,
@@ -25,6 +26,7 @@ import {
   column,
   type FilledColumn,
   humanDuration,
+  labelsText,
   NONE,
   nameColumn,
   namedPrinter,
@@ -207,6 +209,21 @@ export const clusterPrinters: Readonly<Record<string, Printer<never>>> = {
       spec?.expirationSeconds === undefined ? NONE : humanDuration(spec.expirationSeconds * 1000),
     ),
     column('Condition', 'Whether it is approved, denied or issued.', signingStatus),
+  ),
+  'certificates.k8s.io/v1/ClusterTrustBundle': printerOf(
+    nameColumn,
+    column('SignerName', 'The signer whose roots these are.', 'spec.signerName', NONE),
+  ),
+  'certificates.k8s.io/v1/PodCertificateRequest': printerOf<PodCertificateRequest>(
+    nameColumn,
+    column('PodName', 'The pod that gets the certificate.', 'spec.podName'),
+    column('ServiceAccountName', 'The service account of the pod.', 'spec.serviceAccountName'),
+    column('NodeName', 'The node whose kubelet asks.', 'spec.nodeName'),
+    column('SignerName', 'The requested signer.', 'spec.signerName'),
+    column('State', 'Pending, Issued, Denied or Failed.', ({ status }) => status?.conditions?.at(-1)?.type, 'Pending'),
+    wideColumn('UnverifiedUserAnnotations', "What the pod's author tells the signer.", ({ spec }) =>
+      labelsText(spec?.unverifiedUserAnnotations),
+    ),
   ),
   'coordination.k8s.io/v1/Lease': namedPrinter(column('Holder', 'The holder of the lease.', 'spec.holderIdentity')),
   'events.k8s.io/v1/Event': printerAfter(

@@ -10,6 +10,7 @@ import { clusterPrinters } from './cluster.ts'
 import { type Cell, type Column, column, nameColumn, type Printer, printerOf, type RowCondition } from './columns.ts'
 import { networkPrinters } from './network.ts'
 import { nodePrinter, podPrinter } from './pods.ts'
+import { storedOnlyPrinters } from './stored-only.ts'
 import { volumePrinters } from './volumes.ts'
 import { workloadPrinters } from './workloads.ts'
 
@@ -89,6 +90,7 @@ const printers: Readonly<Record<string, Printer<never>>> = {
   'v1/Pod': podPrinter,
   ...clusterPrinters,
   ...networkPrinters,
+  ...storedOnlyPrinters,
   ...volumePrinters,
   ...workloadPrinters,
 }

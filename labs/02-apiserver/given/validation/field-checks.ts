@@ -29,6 +29,7 @@ import { resourceChecks } from './rules/resources.ts'
 import { securityChecks } from './rules/security.ts'
 import { selectorChecks } from './rules/selectors.ts'
 import { serviceChecks } from './rules/services.ts'
+import { storedOnlyChecks } from './rules/stored-only.ts'
 import { volumeChecks } from './rules/volumes.ts'
 import { workloadChecks } from './rules/workloads.ts'
 
@@ -51,6 +52,7 @@ const tables: readonly Readonly<Record<string, FieldChecks>>[] = [
   claimChecks,
   clusterChecks,
   admissionChecks,
+  storedOnlyChecks,
 ]
 
 /** The checks for a part of one type. */

@@ -19,6 +19,8 @@ const ofWebhooks = { validate: validateWebhooks, hasGeneration: true, allowUncon
 
 /** The configurations of webhooks, and admission policies. */
 const admissionRows: readonly KindRow[] = [
+  plainRow(resources.mutatingAdmissionPolicies, { hasGeneration: true, allowUnconditionalUpdate: false }),
+  plainRow(resources.mutatingAdmissionPolicyBindings, { hasGeneration: true, allowUnconditionalUpdate: false }),
   plainRow(resources.mutatingWebhookConfigurations, ofWebhooks),
   rowWithStatus(resources.validatingAdmissionPolicies, { validate: validatePolicy, hasGeneration: true }),
   plainRow(resources.validatingAdmissionPolicyBindings, { hasGeneration: true }),
