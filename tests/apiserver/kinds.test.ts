@@ -26,18 +26,20 @@ function created(kind: string, object: ApiObject, version?: string): ApiObject {
 }
 
 describe('an object inside another object', () => {
-  it('has metadata with creationTimestamp null', () => {
-    const never = { creationTimestamp: null }
-    const spec = (object: ApiObject) => object.spec as Record<string, object>
-    expect(spec(created('Deployment', { spec: { template } })).template).toMatchObject({
-      metadata: { ...never, labels: { app: 'a' } },
-    })
-    const { jobTemplate } = spec(created('CronJob', { spec: { jobTemplate: { spec: { template: { spec: {} } } } } }))
-    expect(jobTemplate).toMatchObject({ metadata: never, spec: { template: { metadata: never } } })
+  it('has metadata without a creationTimestamp', () => {
     const claims = [{ metadata: { name: 'd' }, spec: {} }]
-    expect(spec(created('StatefulSet', { spec: { template, volumeClaimTemplates: claims } }))).toMatchObject({
-      volumeClaimTemplates: [{ metadata: { ...never, name: 'd' } }],
-    })
+    const objects = [
+      created('Deployment', { spec: { template } }),
+      created('CronJob', { spec: { jobTemplate: { spec: { template: { spec: {} } } } } }),
+      created('StatefulSet', { spec: { template, volumeClaimTemplates: claims } }),
+    ]
+    for (const { spec } of objects) expect(JSON.stringify(spec)).not.toContain('creationTimestamp')
+    expect(objects[1]).toMatchObject({ spec: { jobTemplate: { metadata: {}, spec: { template: { metadata: {} } } } } })
+  })
+
+  it.each(['Deployment', 'DaemonSet', 'Job'])("loses the null that a learner's defaults add to a %s", (kind) => {
+    const { spec } = created(kind, { spec: { template: { metadata: { creationTimestamp: null }, spec: {} } } })
+    expect(JSON.stringify(spec)).not.toContain('creationTimestamp')
   })
 })
 

@@ -407,7 +407,7 @@ describe('the generation', () => {
         [{ old: { spec: {} }, draft: { spec: {}, status: { x: 1 }, metadata: { name: 'n' } } }, false],
         [{ old: { spec: {}, status: { x: 1 } }, draft: { spec: {} } }, false],
       ])
-      noteRule('The answer is right for every kind. In a Deployment, the template has `creationTimestamp: null`.')
+      noteRule('The answer is right for every kind. A field may be null.')
       const withTemplate = (app: string) => ({
         spec: { template: { metadata: { creationTimestamp: null, labels: { app } } } },
       })

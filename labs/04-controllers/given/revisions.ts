@@ -6,9 +6,10 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { claim, claimPatches, controllerReference } from '#controllers/claims.ts'
-import { canonicalJson, podTemplateHash } from '#controllers/deployment/template-hash.ts'
+import { canonicalJson } from '#controllers/deployment/template-hash.ts'
 import type { ControllerRevision, LabelSelector, PodTemplateSpec, Stored } from '#kit/api/objects.ts'
 import type { Action, AnyObject } from '#kit/contracts/controllers.ts'
+import { revisionHash, withNullTime } from './revision-hash.ts'
 import { deletion } from './writes.ts'
 
 interface Owner extends AnyObject {
@@ -52,7 +53,7 @@ export function currentRevision(
   // After an adoption, two revisions can have the same template. Always take the same one, or they would be renumbered
   // in turn.
   const [found] = own
-    .filter((revision) => isDeepStrictEqual(revision.data, data))
+    .filter((revision) => isDeepStrictEqual(templateIn(revision.data), templateIn(data)))
     .sort((a, b) => b.revision - a.revision || (a.metadata.name < b.metadata.name ? -1 : 1))
   let collisionCount = owner.status?.collisionCount ?? 0
   if (found) {
@@ -63,7 +64,7 @@ export function currentRevision(
     return { name, hash: hashOf(owner, found), collisionCount, own, actions: [...adoption, ...actions] }
   }
   const names = new Set(revisions.map(({ metadata }) => metadata.name))
-  const hashFor = (count: number) => podTemplateHash(template, count || undefined)
+  const hashFor = (count: number) => revisionHash(template, count || undefined)
   const prefix = `${owner.metadata.name}-`
   while (names.has(prefix + hashFor(collisionCount))) collisionCount++
   const hash = hashFor(collisionCount)
@@ -96,6 +97,11 @@ export function deleteOldRevisions(
   const limit = owner.spec?.revisionHistoryLimit ?? 10
   const surplus = unused.slice(0, Math.max(0, unused.length - limit))
   return surplus.map((revision) => deletion('controllerRevisions', revision))
+}
+
+/** The data of a revision is immutable, so an older one keeps its `creationTimestamp: null`. That is no difference. */
+function templateIn(data: unknown): PodTemplateSpec {
+  return withNullTime((data as Pick<Owner, 'spec'> | undefined)?.spec?.template ?? {})
 }
 
 const hashOf = (owner: Stored<Owner>, revision: Stored<ControllerRevision>) =>

@@ -5,6 +5,7 @@ import * as revisionsModule from '#controllers/deployment/revisions.ts'
 import * as rolloutModule from '#controllers/deployment/rollout.ts'
 import * as templateHashModule from '#controllers/deployment/template-hash.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
+import { newReplicaSetName } from '#controllers/given/deployment/replica-set-writes.ts'
 import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
@@ -394,7 +395,7 @@ labTest(
   },
   () => {
     const ours = deployment({ replicas: 1, strategy: { type: 'Recreate' } })
-    const taken = replicaSet(`web-${podTemplateHash(template())}`, 1, {
+    const taken = replicaSet(newReplicaSetName(ours), 1, {
       metadata: controlledBy(replicaSet('stranger', 1)),
     })
     const world = { deployment: ours, replicaSets: [taken], pods: [], nowMs: NOW_MS }

@@ -104,7 +104,7 @@ it('shows a new object to mutating webhooks as it was sent, without what the ser
   const review = webhook.reviews[0]!
   expect(review).not.toHaveProperty('name')
   const { managedFields, ...metadata } = review.object!.metadata as Record<string, unknown>
-  expect(metadata).toEqual({ generateName: 'a-', namespace: 'default', creationTimestamp: null })
+  expect(metadata).toEqual({ generateName: 'a-', namespace: 'default' })
 })
 
 it('lets the built-in plugins and earlier webhooks see what a webhook has changed', async () => {

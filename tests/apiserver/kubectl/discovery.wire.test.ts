@@ -80,7 +80,7 @@ describeKubectl('discovery', ({ output, failure, run, server }) => {
     }
     const resourceAttributes = { namespace: 'default', verb: 'create', resource: 'pods' }
     const access = await review('authorization.k8s.io', 'SelfSubjectAccessReview', { resourceAttributes })
-    expect(access).toMatchObject({ metadata: { creationTimestamp: null }, spec: { resourceAttributes } })
+    expect(access).toMatchObject({ spec: { resourceAttributes } })
     expect(access.status).toEqual({ allowed: true })
     const rules = await review('authorization.k8s.io', 'SelfSubjectRulesReview', { namespace: 'default' })
     expect(rules).toMatchObject({ spec: {}, status: { incomplete: false } })

@@ -44,7 +44,7 @@ describeKubectl('get', ({ output, failure, run, server }) => {
   it('prints objects: names, JSON, YAML', async () => {
     expect(await output('get pods,deploy -o name')).toBe('pod/web-1\npod/web-2\ndeployment.apps/web\n')
     expect(await output('get deploy web -o yaml')).toMatch(
-      /^apiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}creationTimestamp: "[^"]+Z"\n {2}generation: 1\n {2}labels:\n {4}app: web\n {2}name: web\n {2}namespace: default\n {2}resourceVersion: "\d+"\n {2}uid: [0-9a-f-]{36}\nspec:\n {2}progressDeadlineSeconds: 600\n {2}replicas: 3\n {2}revisionHistoryLimit: 10\n {2}selector:\n {4}matchLabels:\n {6}app: web\n {2}strategy:\n {4}rollingUpdate:\n {6}maxSurge: 25%\n {6}maxUnavailable: 25%\n {4}type: RollingUpdate\n {2}template:\n {4}metadata:\n {6}creationTimestamp: null\n {6}labels:\n {8}app: web\n/,
+      /^apiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}creationTimestamp: "[^"]+Z"\n {2}generation: 1\n {2}labels:\n {4}app: web\n {2}name: web\n {2}namespace: default\n {2}resourceVersion: "\d+"\n {2}uid: [0-9a-f-]{36}\nspec:\n {2}progressDeadlineSeconds: 600\n {2}replicas: 3\n {2}revisionHistoryLimit: 10\n {2}selector:\n {4}matchLabels:\n {6}app: web\n {2}strategy:\n {4}rollingUpdate:\n {6}maxSurge: 25%\n {6}maxUnavailable: 25%\n {4}type: RollingUpdate\n {2}template:\n {4}metadata:\n {6}labels:\n {8}app: web\n/,
     )
     expect(JSON.parse(await output('get svc web -o json'))).toMatchObject({
       spec: {

@@ -41,7 +41,7 @@ describe('the fields of a kind', () => {
 
   it('begin with the fields of every object', () => {
     const { empty } = fieldsOfKind({ group: 'apps', version: 'v1', kind: 'Deployment' })!
-    const metadata = { creationTimestamp: null }
+    const metadata = {}
     expect(empty).toEqual({
       metadata,
       spec: { strategy: {}, template: { metadata, spec: { containers: [] } } },

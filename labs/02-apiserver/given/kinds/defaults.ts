@@ -27,6 +27,7 @@ const DEFAULTS: Readonly<Record<string, Part>> = {
   'admissionregistration.v1.ValidatingWebhook': webhook,
   'apps.v1.DaemonSetSpec': { revisionHistoryLimit: 10 },
   'apps.v1.ReplicaSetSpec': { replicas: 1 },
+  'apps.v1.RollingUpdateStatefulSetStrategy': { maxUnavailable: 1 },
   'apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy': retention,
   'apps.v1.StatefulSetSpec': {
     persistentVolumeClaimRetentionPolicy: retention,

@@ -5,7 +5,6 @@
  * `pkg/apis/batch/validation/validation.go`.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { metadataWithin, templateWithDefaults } from '#apiserver/kinds/pod-defaults.ts'
 import { validatePodSpec } from '#apiserver/validation/pod.ts'
 import type { CronJob, Job, PodTemplateSpec, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -16,6 +15,7 @@ import { parseSchedule } from '#kit/cron/schedule.ts'
 import { MAX_INT32 } from '../validation/checks.ts'
 import { immutable, invalidValue, notSupported, required } from '../validation/field-errors.ts'
 import { rowWithStatus } from './row-parts.ts'
+import { storedTemplate } from './stored-template.ts'
 
 export const batchRows: readonly KindRow[] = [
   rowWithStatus<CronJob>(resources.cronJobs, {
@@ -49,7 +49,7 @@ function applyJobDefaults(job: Job): void {
   if (labels && Object.keys(job.metadata?.labels ?? {}).length === 0) {
     job.metadata = { ...job.metadata, labels: { ...labels } }
   }
-  if (spec.template) spec.template = templateWithDefaults(spec.template)
+  if (spec.template) spec.template = storedTemplate(spec.template)
 }
 
 /** A job's pods are known by its uid: two jobs of one name, one after the other, must not count each other's pods. */
@@ -134,9 +134,9 @@ function applyCronJobDefaults({ spec }: CronJob): void {
   if (!spec) return
   const { jobTemplate } = spec
   if (!jobTemplate) return
-  jobTemplate.metadata = metadataWithin(jobTemplate.metadata)
+  jobTemplate.metadata ??= {}
   const job = jobTemplate.spec
-  if (job?.template) job.template = templateWithDefaults(job.template)
+  if (job?.template) job.template = storedTemplate(job.template)
 }
 
 function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {

@@ -5,7 +5,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { allContainers, applyPodDefaults, templateWithDefaults } from '#apiserver/kinds/pod-defaults.ts'
+import { allContainers, applyPodDefaults } from '#apiserver/kinds/pod-defaults.ts'
 import { validatePod, validatePodSpec } from '#apiserver/validation/pod.ts'
 import type { ApiObject, Pod, PodSpec, PodStatus, PodTemplate, Stored } from '#kit/api/objects.ts'
 import { parseQuantity } from '#kit/api/quantity.ts'
@@ -17,6 +17,7 @@ import { forbiddenField } from '../validation/field-errors.ts'
 import { validateAnnotationChanges } from '../validation/pod-annotations.ts'
 import { validateNewPod, validatePodChanges } from '../validation/pod-update.ts'
 import { type Draft, keepStatus, other, own, plainRow, proxy } from './row-parts.ts'
+import { storedTemplate } from './stored-template.ts'
 
 export const podRow = plainRow<Pod>(resources.pods, {
   subresources: [
@@ -45,7 +46,7 @@ export const podRow = plainRow<Pod>(resources.pods, {
 /** Stored templates from which clients can create pods. */
 export const podTemplateRow = plainRow<PodTemplate>(resources.podTemplates, {
   applyDefaults(podTemplate) {
-    if (podTemplate.template) podTemplate.template = templateWithDefaults(podTemplate.template)
+    if (podTemplate.template) podTemplate.template = storedTemplate(podTemplate.template)
   },
   validate: ({ template }) => validatePodSpec(template?.spec ?? { containers: [] }, 'template.spec'),
   hasGeneration: true,

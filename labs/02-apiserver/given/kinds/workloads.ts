@@ -6,10 +6,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { applyDeploymentDefaults, validateDeployment, validateDeploymentUpdate } from '#apiserver/kinds/deployment.ts'
-import { metadataWithin, templateWithDefaults } from '#apiserver/kinds/pod-defaults.ts'
 import { validateSelectorAndTemplate } from '#apiserver/validation/template.ts'
 import type {
   DaemonSet,
+  Deployment,
   PersistentVolumeClaim,
   ReplicaSet,
   ReplicationController,
@@ -23,6 +23,7 @@ import { definedOnly } from '#kit/defined-only.ts'
 import { forbiddenField, invalidValue } from '../validation/field-errors.ts'
 import { dnsLabelProblem } from '../validation/names.ts'
 import { keepStatus, own, rowWithStatus, scale } from './row-parts.ts'
+import { storedTemplate, withoutNullTime } from './stored-template.ts'
 import { applyClaimDefaults } from './volumes.ts'
 
 export const statefulSetRow = rowWithStatus<StatefulSet>(resources.statefulSets, {
@@ -55,7 +56,7 @@ function withDefaults(spec: StatefulSetSpec): StatefulSetSpec {
     ...spec,
     updateStrategy: { ...spec.updateStrategy, type, ...(type === 'RollingUpdate' && isRolling && { rollingUpdate }) },
     ...definedOnly({
-      template: spec.template && templateWithDefaults(spec.template),
+      template: spec.template && storedTemplate(spec.template),
       volumeClaimTemplates: spec.volumeClaimTemplates?.map(claimWithDefaults),
     }),
   }
@@ -64,7 +65,7 @@ function withDefaults(spec: StatefulSetSpec): StatefulSetSpec {
 function claimWithDefaults(template: PersistentVolumeClaim): PersistentVolumeClaim {
   const claim: PersistentVolumeClaim = { ...structuredClone(template), apiVersion: 'v1', kind: 'PersistentVolumeClaim' }
   applyClaimDefaults(claim)
-  claim.metadata = metadataWithin(claim.metadata)
+  claim.metadata ??= {}
   return claim
 }
 
@@ -90,7 +91,11 @@ function immutableFields(spec: StatefulSetSpec | undefined): object {
 export const replicaRows: readonly KindRow[] = [
   rowWithStatus(resources.deployments, {
     subresources: [scale, own(resources.deployments, 'status')],
-    applyDefaults: applyDeploymentDefaults,
+    applyDefaults(draft) {
+      applyDeploymentDefaults(draft)
+      const { spec } = draft as Deployment
+      if (spec?.template) spec.template = withoutNullTime(spec.template)
+    },
     validate: validateDeployment,
     validateUpdate: validateDeploymentUpdate,
     hasGeneration: true,
@@ -100,7 +105,7 @@ export const replicaRows: readonly KindRow[] = [
     emptyStatus: { replicas: 0 },
     subresources: [scale, own(resources.replicaSets, 'status')],
     applyDefaults({ spec }) {
-      if (spec?.template) spec.template = templateWithDefaults(spec.template)
+      if (spec?.template) spec.template = storedTemplate(spec.template)
     },
     validate: ({ spec }) => validateSelectorAndTemplate(spec?.selector, spec?.template, 'Always'),
     selectableFields: countOfReplicas,
@@ -131,7 +136,7 @@ function applyReplicationControllerDefaults(controller: ReplicationController): 
       controller.metadata = { ...controller.metadata, labels: { ...labels } }
     }
   }
-  if (spec?.template) spec.template = templateWithDefaults(spec.template)
+  if (spec?.template) spec.template = storedTemplate(spec.template)
 }
 
 function countOfReplicas({ status }: { readonly status?: { readonly replicas?: number } }): Record<string, string> {
@@ -164,7 +169,7 @@ function applyDaemonSetDefaults({ spec }: DaemonSet): void {
   const type = spec.updateStrategy?.type || 'RollingUpdate'
   const rollingUpdate = { maxUnavailable: 1, maxSurge: 0, ...spec.updateStrategy?.rollingUpdate }
   spec.updateStrategy = { ...spec.updateStrategy, type, ...(type === 'RollingUpdate' && { rollingUpdate }) }
-  if (spec.template) spec.template = templateWithDefaults(spec.template)
+  if (spec.template) spec.template = storedTemplate(spec.template)
 }
 
 function setTemplateGeneration(draft: DaemonSet, generation: number): void {

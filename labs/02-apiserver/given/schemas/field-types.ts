@@ -109,8 +109,6 @@ function structOf(schemaName: string): Struct {
 
 /** The structs that Go writes in every object, and the lists whose items have owners of their own. */
 function emptyOf(schemaName: string): Record<string, unknown> {
-  // Go's encoder writes a time that is not set as null, in the metadata of templates as well.
-  if (schemaName === OBJECT_META) return { creationTimestamp: null }
   const fields = schemaNamed(schemaName)?.fields ?? {}
   const goFields = goFieldsOf(schemaName)
   return Object.fromEntries(

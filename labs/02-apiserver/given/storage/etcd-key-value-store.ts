@@ -14,6 +14,7 @@ import { CompactedError } from '#kit/contracts/key-value-store.ts'
 import type { EtcdClient, EtcdError } from '#kit/etcd-api/client.ts'
 import type { KeyValue as EtcdKeyValue, KeyEvent } from '#kit/etcd-api/messages.ts'
 import { KeyVersions } from './key-versions.ts'
+import { inCurrentFormat } from './older-values.ts'
 import { PLAIN_TEXT, type StoredValue, type ValueTransformer } from './value-transformer.ts'
 
 /** Asks the member for its version once: progress notifications of old versions are not reliable. */
@@ -25,7 +26,7 @@ export async function createEtcdKeyValueStore(
   const versions = new KeyVersions(client)
   const toKeyValue = ({ key, value, modRevision }: EtcdKeyValue): KeyValue => {
     const name = key.toString()
-    return { key: name, value: transformer.fromStorage(name, value), modRevision }
+    return { key: name, value: textOf(transformer, name, value), modRevision }
   }
   const putOf = ({ key, value, lease }: { key: string; value: string; lease?: string | undefined }) => ({
     key,
@@ -149,6 +150,10 @@ class EtcdWatch implements KeyValueWatch {
   }
 }
 
+function textOf(transformer: ValueTransformer, key: string, value: Buffer): string {
+  return inCurrentFormat(key, transformer.fromStorage(key, value))
+}
+
 function toStoredValue({ key, value }: EtcdKeyValue): StoredValue {
   return { key: key.toString(), value }
 }
@@ -187,7 +192,7 @@ class Delete implements KeyValueEvent {
   }
 
   get previous(): string | undefined {
-    return this.#previous && this.transformer.fromStorage(this.key, this.#previous)
+    return this.#previous && textOf(this.transformer, this.key, this.#previous)
   }
 }
 
@@ -201,7 +206,7 @@ class Put extends Delete {
   }
 
   get value(): string {
-    return this.transformer.fromStorage(this.key, this.#value)
+    return textOf(this.transformer, this.key, this.#value)
   }
 }
 

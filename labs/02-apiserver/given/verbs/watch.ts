@@ -168,9 +168,8 @@ async function* watchEvents(
 function bookmark({ resource }: KindRow, revision: number, isEndOfInitialEvents: boolean): WatchStreamEvent {
   const metadata = {
     resourceVersion: String(revision),
-    creationTimestamp: null,
     ...(isEndOfInitialEvents && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
-  } as unknown as ApiObject['metadata'] & object
+  }
   return { type: 'BOOKMARK', object: { kind: resource.kind, apiVersion: apiVersionOf(resource), metadata } }
 }
 

@@ -65,7 +65,7 @@ async function componentStatuses(context: ApiContext): Promise<Stored<ApiObject>
 
 function componentStatus(name: string, health: Health): Stored<ApiObject> {
   const conditions = [{ type: 'Healthy', ...health }]
-  const object = { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name, creationTimestamp: null }, conditions }
+  const object = { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name }, conditions }
   return object as unknown as Stored<ApiObject>
 }
 

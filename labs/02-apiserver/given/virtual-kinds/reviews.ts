@@ -83,8 +83,8 @@ function shownSpec(kind: string, spec: unknown): unknown {
 
 /** Reviews are not stored, so they have no creation time. Only the newest kind has the time of the answer. */
 function reviewMetadata(kind: string, nowMs: number): ObjectMeta {
-  const answeredAt = kind === 'SelfSubjectReview' ? new Date(nowMs).toISOString().replace(/\.\d+/, '') : null
-  return { creationTimestamp: answeredAt } as ObjectMeta
+  if (kind !== 'SelfSubjectReview') return {}
+  return { creationTimestamp: new Date(nowMs).toISOString().replace(/\.\d+/, '') }
 }
 
 async function reviewToken({ spec, sources }: Question): Promise<object> {

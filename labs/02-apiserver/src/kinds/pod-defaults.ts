@@ -12,16 +12,7 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type {
-  ApiObject,
-  Container,
-  EnvVar,
-  ObjectMeta,
-  Pod,
-  PodSpec,
-  PodTemplateSpec,
-  Probe,
-} from '#kit/api/objects.ts'
+import type { ApiObject, Container, EnvVar, Pod, PodSpec, PodTemplateSpec, Probe } from '#kit/api/objects.ts'
 import { canonicalQuantity, isQuantity } from '#kit/api/quantity.ts'
 
 type Volume = NonNullable<PodSpec['volumes']>[number]
@@ -185,17 +176,9 @@ export function canonicalAmounts(amounts: Readonly<Record<string, string>>): Rec
 }
 
 /** A pod template with the defaults of its spec. */
-export function templateWithDefaults({ metadata, spec, ...rest }: PodTemplateSpec): PodTemplateSpec {
-  const template = { metadata: metadataWithin(metadata), ...rest }
+export function templateWithDefaults({ metadata = {}, spec, ...rest }: PodTemplateSpec): PodTemplateSpec {
+  const template = { metadata, ...rest }
   return spec ? { ...template, spec: podSpecWithDefaults(spec) } : template
-}
-
-/**
- * The metadata of a template inside another object. It has no `creationTimestamp`, but Kubernetes always writes this
- * field, so clients expect `null`.
- */
-export function metadataWithin(metadata: ObjectMeta | undefined): ObjectMeta {
-  return { creationTimestamp: null, ...metadata } as ObjectMeta
 }
 
 /** Init, app and ephemeral containers. */

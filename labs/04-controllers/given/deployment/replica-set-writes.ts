@@ -13,14 +13,14 @@ import {
   type RolloutStep,
   replicasOf,
 } from '#controllers/deployment/rollout.ts'
-import { podTemplateHash } from '#controllers/deployment/template-hash.ts'
 import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import type { Action, CreateAction, EventNote } from '#kit/contracts/controllers.ts'
+import { revisionHash } from '../revision-hash.ts'
 import { event } from '../writes.ts'
 
 /** The name that the new ReplicaSet has or will have. */
 export function newReplicaSetName({ metadata, spec, status }: Stored<Deployment>): string {
-  return `${metadata.name}-${podTemplateHash(spec?.template ?? {}, status?.collisionCount)}`
+  return `${metadata.name}-${revisionHash(spec?.template ?? {}, status?.collisionCount)}`
 }
 
 /** The creation of the ReplicaSet with the Deployment's template. Its selector and labels carry the template's hash. */

@@ -52,7 +52,7 @@ function asSent(review: AdmissionReview): AdmissionReview {
   const { uid, creationTimestamp, ...metadata } = draft.metadata
   const isGenerated = Boolean(metadata.generateName) && name.startsWith(metadata.generateName ?? '')
   if (isGenerated) delete metadata.name
-  return { ...review, draft: { ...draft, metadata: { ...metadata, creationTimestamp: null } as unknown as ObjectMeta } }
+  return { ...review, draft: { ...draft, metadata } }
 }
 
 /** Returns whether the object has changed. */
