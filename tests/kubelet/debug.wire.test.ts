@@ -36,7 +36,7 @@ describeWith(['kubectl'], 'kubectl debug', () => {
     await eventually(async () => {
       const { items } = await cluster.client.list<CoreEvent>(resources.coreEvents, { namespace: 'default' })
       const about = items.filter((event) => event.involvedObject.fieldPath === 'spec.ephemeralContainers{look}')
-      expect(about.map(({ message }) => message)).toContain('Started container look')
+      expect(about.map(({ message }) => message)).toContain('Container started')
     })
     expect(await cluster.kubectl.output('describe pod web')).toMatch(/Ephemeral Containers:\s+look:\s/)
   })

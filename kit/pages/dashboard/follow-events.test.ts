@@ -17,7 +17,7 @@ const events = [
   event('replicaset-controller', 'ReplicaSet/web-5d', 'SuccessfulCreate', 'Created pod: web-5d-a'),
   event('default-scheduler', 'Pod/web-5d-a', 'Scheduled', 'Successfully assigned default/web-5d-a to node-1'),
   event('replicaset-controller', 'ReplicaSet/web-5d', 'SuccessfulCreate', 'Created pod: web-5d-ab'),
-  event('kubelet', 'Pod/web-5d-a', 'Started', 'Started container web'),
+  event('kubelet', 'Pod/web-5d-a', 'Started', 'Container started'),
 ]
 
 it('leads from a container back to its Deployment, past the Events of other pods', () => {

@@ -78,10 +78,10 @@ describe('A pod', () => {
         )
         const ofPod = events.filter(({ involvedObject }) => involvedObject.kind === 'Pod')
         expect(ofPod.map(({ reason, message, count }) => [reason, message, count]).sort()).toEqual([
-          ['Created', 'Created container: main', 1],
+          ['Created', 'Container created', 1],
           ['Killing', 'Stopping container main', 1],
-          ['Pulled', 'Container image "brain-and-muscle/demo:1" already present on machine', 1],
-          ['Started', 'Started container main', 1],
+          ['Pulled', 'Container image "brain-and-muscle/demo:1" already present on machine and can be accessed by the pod', 1],
+          ['Started', 'Container started', 1],
         ])
       }),
   )

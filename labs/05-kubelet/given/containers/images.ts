@@ -80,7 +80,8 @@ export function createImagePuller(images: ImageService, clock: Clock, log: Log =
       const decision = decideImage(wanted, failures.get(key), clock.now())
       if (decision.action === 'pull') return pull(key, image, tell, credentials)
       if (decision.action === 'use') {
-        tell({ type: 'Normal', reason: 'Pulled', message: `Container image "${image}" already present on machine` })
+        const message = `Container image "${image}" already present on machine and can be accessed by the pod`
+        tell({ type: 'Normal', reason: 'Pulled', message })
         return { ready: true }
       }
       const { reason, message, retryAfterMs } = decision

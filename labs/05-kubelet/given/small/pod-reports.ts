@@ -146,7 +146,7 @@ function recordChanges(events: EventRecorder, pod: Stored<Pod>, old: Pod): void 
     const before = old.status?.containerStatuses?.find((status) => status.name === name)
     const { reason, message } = state?.waiting ?? {}
     const isNewRun = containerID !== undefined && containerID !== before?.containerID
-    if (isNewRun && !message) events.record(subject, 'Normal', 'Started', `Started container ${name}`)
+    if (isNewRun && !message) events.record(subject, 'Normal', 'Started', 'Container started')
     if (!isNewRun && reason === before?.state?.waiting?.reason) continue
     if (reason === 'CrashLoopBackOff') {
       const where = `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`

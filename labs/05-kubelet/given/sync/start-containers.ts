@@ -239,7 +239,7 @@ async function startContainer(
     const isConfig = error instanceof ContainerConfigError
     return fail({ reason: isConfig ? 'CreateContainerConfigError' : 'CreateContainerError', message }, CONFIG_RETRY_MS)
   }
-  recorder.record(subject, 'Normal', 'Created', `Created container: ${name}`)
+  recorder.record(subject, 'Normal', 'Created', 'Container created')
   try {
     await runtime.startContainer(id)
   } catch (error) {
@@ -251,7 +251,7 @@ async function startContainer(
     await release()
   }
   delete memory.waiting[name]
-  recorder.record(subject, 'Normal', 'Started', `Started container ${name}`)
+  recorder.record(subject, 'Normal', 'Started', 'Container started')
   const failure = await runPostStart(parts, pod, container, id, place.environmentSources.podIp)
   if (!failure) return undefined
   // Without the reason: it may contain the output of the command, and many people can read events.
