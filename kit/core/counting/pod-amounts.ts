@@ -1,6 +1,7 @@
 /**
  * What a pod needs, added up: its containers run side by side, its init containers one after another before them, and
- * sidecars (init containers that are always restarted) from their turn on with everything.
+ * sidecars (init containers that are always restarted) from their turn on with everything. If the pod has an amount in
+ * its own `spec.resources`, that one counts instead (KEP-2837).
  *
  * Source: kubernetes `pkg/api/v1/resource/helpers.go` (PodRequests, PodLimits); KEP-753 (sidecars).
  */
@@ -21,7 +22,7 @@ export function podAmounts(spec: PodSpec, which: 'requests' | 'limits'): Amounts
       peak = largerAmounts(peak, sidecars)
     } else peak = largerAmounts(peak, addAmounts(sidecars, own))
   }
-  const needed = largerAmounts(together, peak)
+  const needed = { ...largerAmounts(together, peak), ...spec.resources?.[which] }
   const overhead = spec.overhead ?? {}
   // Overhead counts as a limit only of what is limited.
   const counted = Object.entries(overhead).filter(([name]) => which === 'requests' || name in needed)

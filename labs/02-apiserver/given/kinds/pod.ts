@@ -39,6 +39,7 @@ export const podRow = plainRow<Pod>(resources.pods, {
   validate: validatePod,
   validateUpdate: (draft, old) => [...validateAnnotationChanges(draft, old), ...validatePodChanges(draft, old)],
   selectableFields,
+  hasGeneration: true,
   gracefulDeletion: true,
   returnsDeletedObject: true,
 })
@@ -99,10 +100,11 @@ function prepareForUpdate(draft: Draft<Pod>, old: Stored<Draft<Pod>>): void {
 
 /**
  * Guaranteed: every container has limits for cpu and memory, and its requests are equal to them. BestEffort: no
- * container has requests or limits. Burstable: all others.
+ * container has requests or limits. Burstable: all others. If the pod has resources of its own, only these count.
  */
 export function qosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEffort' {
-  const containers = allContainers({ ...spec, ephemeralContainers: [] })
+  const hasOwn = Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0
+  const containers = hasOwn ? [spec] : allContainers({ ...spec, ephemeralContainers: [] })
   const asksForSomething = containers.some(({ resources }) =>
     [resources?.requests, resources?.limits].some((amounts) =>
       ['cpu', 'memory'].some((name) => isPositive(amounts?.[name])),
