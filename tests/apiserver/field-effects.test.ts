@@ -198,11 +198,6 @@ it.each<[string, string, object]>([
       volumeClaimTemplates: [{ spec: claim({}) }],
     }),
   ],
-  [
-    'pods',
-    'spec.volumes{v}.projected.sources[0].clusterTrustBundle',
-    pod({ volumes: [{ name: 'v', projected: { sources: [{ clusterTrustBundle: { name: 'a', path: 'a' } }] } }] }),
-  ],
 ])('%s: %s is accepted with a warning', async (plural, field, spec) => {
   const { code, warnings } = await handler.send('POST', `${collectionOf(plural)}?dryRun=All`, {
     metadata: { name: 'x' },

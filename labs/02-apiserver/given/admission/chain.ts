@@ -10,10 +10,17 @@ import { resources } from '#kit/api/resources.ts'
 import { inSpan } from '#kit/tracing/trace.ts'
 import { checkEscalation } from './escalation.ts'
 import type { AdmissionPlugin, AdmissionReview, ClusterView } from './plugin.ts'
-import { certificateApproval, certificateSigning, certificateSubjectRestriction } from './plugins/certificates.ts'
+import {
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+  clusterTrustBundleAttest,
+} from './plugins/certificates.ts'
 import { limitRanger } from './plugins/limit-ranger.ts'
 import { defaultTolerationSeconds, priority, runtimeClass, serviceAccount } from './plugins/new-pods.ts'
 import { nodeRestriction, taintNodesByCondition } from './plugins/node-restriction.ts'
+import { checkPodCertificateKeys } from './plugins/pod-certificate-keys.ts'
+import { podResizeValidator } from './plugins/pod-resize.ts'
 import {
   claimResize,
   defaultIngressClass,
@@ -60,7 +67,9 @@ const validatingPlugins: readonly AdmissionPlugin[] = [
   claimResize,
   certificateApproval,
   certificateSigning,
+  clusterTrustBundleAttest,
   certificateSubjectRestriction,
+  podResizeValidator,
 ]
 
 /** All of them are on by default, as in upstream, except for NodeRestriction. Extensions have more. */
@@ -98,6 +107,7 @@ export async function approve(review: AdmissionReview, cluster: ClusterView): Pr
   if (review.row.resource.group === resources.validatingAdmissionPolicies.group) {
     await checkParameters(review, review.user, cluster)
   }
+  if (review.row.resource === resources.podCertificateRequests) await checkPodCertificateKeys(review, cluster)
   await runAll(validatingPlugins, review, cluster)
   for (const { validating } of cluster.extensions) await runAll(validating, review, cluster)
 }

@@ -57,6 +57,7 @@ export function createClusterView(options: ClusterViewOptions): ClusterView {
     extensions,
     disabledPlugins,
     newSuffix: () => randomSuffix(random),
+    now: () => clock.now(),
     pause: (ms) => new Promise((resolve) => clock.setTimer(ms, resolve)),
     whenLoaded: (module) => whenLoaded(clock, module),
   }

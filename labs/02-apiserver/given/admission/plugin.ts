@@ -81,6 +81,8 @@ export interface ClusterView {
   readonly disabledPlugins: readonly string[]
   /** Five random characters. */
   newSuffix(): string
+  /** Milliseconds since the Unix epoch. */
+  now(): number
   pause(ms: number): Promise<void>
   /** For `import()`, so that a simulated cluster waits for it. */
   whenLoaded<T>(module: Promise<T>): Promise<T>

@@ -1,11 +1,11 @@
 /**
  * What a kubelet may do without a role. Upstream's rules say what kubelets may do at all, and `nodeMay` of step 2.11
- * says with which objects. This file adds what that step leaves out: storage, and mirror pods.
+ * says with which objects. This file adds what that step leaves out: storage, certificates, and mirror pods.
  *
  * Source: kubernetes `plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go`.
  */
 import { nodeMay } from '#apiserver/auth/node-authorizer.ts'
-import type { PersistentVolume, Pod } from '#kit/api/objects.ts'
+import type { PersistentVolume, Pod, PodCertificateRequest } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { RequestInfo } from '#kit/contracts/apiserver.ts'
 import type { ClusterView } from '../admission/plugin.ts'
@@ -47,6 +47,19 @@ export function kubeletMay(nodeName: string, info: RequestInfo, sources: NodeSou
       return sources
         .all<VolumeAttachment>(resources.volumeAttachments)
         .some(({ metadata, spec }) => metadata.name === name && spec?.nodeName === nodeName)
+    case 'clustertrustbundles':
+      return true
+    case 'podcertificaterequests':
+      // As with pods, a kubelet may create them, and list those of its node.
+      if (verb !== 'get') return nodeMay(nodeName, { ...info, resource: 'pods' }, [])
+      return sources
+        .all<PodCertificateRequest>(resources.podCertificateRequests)
+        .some(
+          ({ metadata, spec }) =>
+            metadata.namespace === namespace && metadata.name === name && spec.nodeName === nodeName,
+        )
+    case 'serviceaccounts':
+      return pods.some(({ metadata, spec }) => metadata?.namespace === namespace && spec?.serviceAccountName === name)
     case 'secrets':
       return (
         nodeMay(nodeName, info, pods) ||

@@ -31,6 +31,7 @@ const PROTECTED_METADATA: ReadonlyMap<string, readonly MetadataField[]> = new Ma
   ['deployments', ['labels']],
   ['pods', ['ownerReferences', 'deletionTimestamp']],
   ['volumeattachments', ALL_METADATA],
+  ['podcertificaterequests', ALL_METADATA],
   ['flowschemas', ALL_METADATA],
   ['prioritylevelconfigurations', ALL_METADATA],
   ['apiservices', ALL_METADATA],

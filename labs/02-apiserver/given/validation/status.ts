@@ -29,6 +29,7 @@ import { addedErrors } from './field-checks.ts'
 import { forbiddenField, goValue, immutable, invalidValue } from './field-errors.ts'
 import { dns1035LabelProblem } from './names.ts'
 import { validateAnnotationChanges } from './pod-annotations.ts'
+import { validateCertificateAnswer } from './pod-certificate-request.ts'
 import { kindName } from './rules/cluster.ts'
 import { knownAnnotationErrors } from './rules/pods.ts'
 import { validateSigning } from './signing-request.ts'
@@ -36,6 +37,7 @@ import { validateSigning } from './signing-request.ts'
 /** For built-in kinds. A custom kind has its schema. */
 export function validateStatus(kind: string, draft: ApiObject, old: ApiObject): readonly FieldError[] {
   if (kind === 'CertificateSigningRequest') return validateSigning(draft, old)
+  if (kind === 'PodCertificateRequest') return validateCertificateAnswer(draft, old)
   const errorsOf = (object: ApiObject): FieldError[] => [
     ...(statusChecks[kind]?.(object.status, 'status', object) ?? []),
     ...(objectChecks[kind]?.(object) ?? []),

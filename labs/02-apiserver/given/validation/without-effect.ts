@@ -35,7 +35,7 @@ const DEFINITION = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.Cus
 /** By type, wherever the type is used. */
 export const WITHOUT_EFFECT: Readonly<Record<string, Readonly<Record<string, IsIgnored>>>> = {
   'core.v1.PodSpec': {
-    ...always('hostIPC setHostnameAsFQDN resourceClaims resources'),
+    ...always('hostIPC setHostnameAsFQDN resourceClaims'),
     hostUsers: is(false),
     os: (value) => (value as Part).name === 'windows',
   },
@@ -48,12 +48,12 @@ export const WITHOUT_EFFECT: Readonly<Record<string, Readonly<Record<string, IsI
   'core.v1.SecurityContext': security,
   'core.v1.Container': always('volumeDevices'),
   'core.v1.EphemeralContainer': always('volumeDevices'),
+  'core.v1.ContainerRestartRule': { action: is('RestartAllContainers') },
   'core.v1.ResourceRequirements': always('claims'),
   'core.v1.LifecycleHandler': always('tcpSocket'),
   'core.v1.VolumeMount': { mountPropagation: (value) => value !== 'None', recursiveReadOnly: is('Enabled') },
-  'core.v1.Volume': always(`${DRIVERS} gitRepo image`),
+  'core.v1.Volume': always(`${DRIVERS} gitRepo`),
   'core.v1.EmptyDirVolumeSource': { medium: (value) => value !== 'Memory' },
-  'core.v1.VolumeProjection': always('clusterTrustBundle'),
   'core.v1.PersistentVolumeClaimSpec': {
     ...always('dataSource dataSourceRef volumeAttributesClassName'),
     volumeMode: is('Block'),

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isAllowed } from '#apiserver/auth/rbac.ts'
 import type { ApiObject, CertificateSigningRequest } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { UserInfo } from '#kit/contracts/apiserver.ts'
 import { attributes } from '../../auth/rule-cover.ts'
 import { forbidden } from '../../errors.ts'
 import type { AdmissionPlugin, AdmissionReview, ClusterView } from '../plugin.ts'
@@ -46,6 +47,21 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   },
 }
 
+/** Pods trust the bundles of a signer. So only those who may `attest` for that signer can write them. */
+export const clusterTrustBundleAttest: AdmissionPlugin = {
+  name: 'ClusterTrustBundleAttest',
+  async admit({ row, user, name, draft, old }, cluster) {
+    if (row.resource.group !== group || row.resource.kind !== 'ClusterTrustBundle') return
+    const { signerName }: { signerName?: string } = draft?.spec ?? {}
+    if (!signerName || !user) return
+    // The garbage collector changes only finalizers and owners. Labels count, because pods select bundles by them.
+    const content = ({ spec, metadata }: ApiObject = {}) => [spec, metadata?.labels, metadata?.annotations]
+    if (isDeepStrictEqual(content(draft), content(old))) return
+    if (await mayUseSigner(user, 'attest', signerName, cluster)) return
+    throw forbidden(row.resource, name, `user not permitted to attest for signerName "${signerName}"`)
+  },
+}
+
 /** The values of one field in the subject of a new request. Throws Forbidden if the request cannot be read. */
 export async function requestedSubject(
   field: 'CN' | 'O',
@@ -67,14 +83,23 @@ const isRequest = ({ resource }: AdmissionReview['row']) => resource.group === g
 const isUpdateOf = (subresource: string, review: AdmissionReview) =>
   review.operation === 'UPDATE' && review.subresource === subresource && isRequest(review.row)
 
-/** A rule may name one signer, or all signers of a domain: `kubernetes.io/*`. */
-async function requireVerb(verb: 'approve' | 'sign', review: AdmissionReview, { policy }: ClusterView): Promise<void> {
+async function requireVerb(verb: 'approve' | 'sign', review: AdmissionReview, cluster: ClusterView): Promise<void> {
   const { user, old, row, name } = review
   const { signerName } = csrOf(old).spec
+  if (!user || (await mayUseSigner(user, verb, signerName, cluster))) return
+  throw forbidden(row.resource, name, `user not permitted to ${verb} requests with signerName "${signerName}"`)
+}
+
+/** A rule may name one signer, or all signers of a domain: `kubernetes.io/*`. */
+export async function mayUseSigner(
+  user: UserInfo,
+  verb: 'approve' | 'sign' | 'attest',
+  signerName: string,
+  { policy }: ClusterView,
+): Promise<boolean> {
   const { bindings } = await policy.now()
   const names = [signerName, `${signerName.split('/')[0]}/*`]
-  const may = (signer: string) =>
-    user && isAllowed(user, attributes({ verb, apiGroup: group, resource: 'signers', name: signer }), bindings)
-  if (!user || names.some(may)) return
-  throw forbidden(row.resource, name, `user not permitted to ${verb} requests with signerName "${signerName}"`)
+  return names.some((name) =>
+    isAllowed(user, attributes({ verb, apiGroup: group, resource: 'signers', name }), bindings),
+  )
 }

@@ -20,6 +20,7 @@ import { forbidden, notFound, qualifiedName } from '../../errors.ts'
 import { isMirrorPod, MIRROR_ANNOTATION } from '../../validation/pod-annotations.ts'
 import { type AdmissionPlugin, type AdmissionReview, type ClusterView, createdObject } from '../plugin.ts'
 import { requestedSubject } from './certificates.ts'
+import { checkPodCertificateRequest, projectedSources } from './node-certificates.ts'
 
 /** Why not, or undefined. */
 type NodeRestriction = (
@@ -37,6 +38,7 @@ const checks: ReadonlyMap<string, NodeRestriction> = new Map<string, NodeRestric
   ['leases.coordination.k8s.io', checkLease],
   ['csinodes.storage.k8s.io', checkCsiNode],
   ['certificatesigningrequests.certificates.k8s.io', checkSigningRequest],
+  ['podcertificaterequests.certificates.k8s.io', checkPodCertificateRequest],
 ])
 
 export const nodeRestriction: AdmissionPlugin = { name: 'NodeRestriction', admit: restrictNode }
@@ -128,6 +130,10 @@ async function checkMirrorPod(
   if (owned !== undefined) return owned
   if (pod.spec.serviceAccountName) return `node "${node}" can not create pods that reference a service account`
   if (secretsOfPod(pod).length > 0) return `node "${node}" can not create pods that reference secrets`
+  for (const { clusterTrustBundle, podCertificate } of projectedSources(pod)) {
+    if (clusterTrustBundle) return `node "${node}" can not create pods that reference clustertrustbundles`
+    if (podCertificate) return `node "${node}" can not create pods that reference podcertificates`
+  }
   const referred = (['configmaps', 'persistentvolumeclaims'] as const).find(
     (kind) => referencedNames(pod, kind).length > 0,
   )
@@ -236,9 +242,8 @@ async function checkToken(
   )
 }
 
-function audiencesOf({ spec }: Pod): string[] {
-  const sources = (spec?.volumes ?? []).flatMap(({ projected }) => projected?.sources ?? [])
-  return sources.flatMap(({ serviceAccountToken }) => serviceAccountToken?.audience ?? [])
+function audiencesOf(pod: Pod): string[] {
+  return projectedSources(pod).flatMap(({ serviceAccountToken }) => serviceAccountToken?.audience ?? [])
 }
 
 /** TaintNodesByCondition: a new node is not ready, so it starts with the taint that says so. */

@@ -46,7 +46,7 @@ const taints: FieldCheck = (value, path) => {
 const priority = (most: number) =>
   orZero(numberThat((number) => number > 0 && number <= most, `must be positive and less than ${most}`))
 
-const signerName: FieldCheck = (value, path) => {
+export const signerName: FieldCheck = (value, path) => {
   if (!value) return [required(path)]
   const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'"
   return /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[^/].*$/.test(String(value))
