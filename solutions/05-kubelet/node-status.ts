@@ -32,7 +32,7 @@ export interface Machine {
   readonly containerRuntimeVersion: string
 }
 
-export const KUBELET_VERSION = 'v1.32.0'
+export const KUBELET_VERSION = 'v1.37.0'
 
 /**
  * The Node object with which a kubelet registers its node. Each fact of `machine` has a field in it, and the type `Node`
@@ -43,7 +43,8 @@ export const KUBELET_VERSION = 'v1.32.0'
  * - The labels are `kubernetes.io/hostname`, `kubernetes.io/arch` and `kubernetes.io/os` ("linux"). The last two also exist
  *   with the prefix `beta.`.
  * - The only annotation is `volumes.kubernetes.io/controller-managed-attach-detach: "true"`.
- * - In `nodeInfo`, `systemUUID` is the machine's id, too. The versions of kubelet and kube-proxy are `KUBELET_VERSION`.
+ * - In `nodeInfo`, `systemUUID` is the machine's id, too. `kubeletVersion` is `KUBELET_VERSION`, and
+ *   `kubeProxyVersion` is empty, because a kubelet cannot know it.
  *
  * @written 5.1 Build the Node object
  */
@@ -81,7 +82,7 @@ export function newNode(machine: Machine, conditions: readonly NodeCondition[]):
         osImage,
         containerRuntimeVersion,
         kubeletVersion: KUBELET_VERSION,
-        kubeProxyVersion: KUBELET_VERSION,
+        kubeProxyVersion: '',
         operatingSystem: 'linux',
         architecture,
       },

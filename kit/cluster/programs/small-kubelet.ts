@@ -63,7 +63,6 @@ export const start: StartProgram = async (argv) => {
     const containerRuntimeVersion = `${runtimeName}://${runtimeVersion}`
     const given = { name, ip, podCidr, kubeletPort: Number(flags.port), containerRuntimeVersion }
     const { machineId, bootId, kernelVersion, osImage, architecture } = readMachine(given, '.')
-    const version = `v${KUBERNETES_VERSION}.0`
     return {
       machineID: machineId,
       systemUUID: machineId,
@@ -71,8 +70,8 @@ export const start: StartProgram = async (argv) => {
       kernelVersion,
       osImage,
       containerRuntimeVersion,
-      kubeletVersion: version,
-      kubeProxyVersion: version,
+      kubeletVersion: `v${KUBERNETES_VERSION}.0`,
+      kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture,
     }

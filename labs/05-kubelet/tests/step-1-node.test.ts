@@ -103,7 +103,7 @@ describe('The Node object', () => {
     'has the versions of its software, and the given conditions',
     {
       scenario: 'kubectl get nodes -o wide shows version, system, kernel and runtime.',
-      rule: 'They are in nodeInfo. systemUUID is the machine id, and kubeProxyVersion is the version of the kubelet.',
+      rule: 'They are in nodeInfo. systemUUID is the machine id, and kubeletVersion is KUBELET_VERSION.',
       source: KUBELET,
     },
     () => {
@@ -116,8 +116,7 @@ describe('The Node object', () => {
         kernelVersion: '6.1.0',
         osImage: 'Debian GNU/Linux 12 (bookworm)',
         containerRuntimeVersion: 'docker://20.10.24',
-        kubeletVersion: 'v1.32.0',
-        kubeProxyVersion: 'v1.32.0',
+        kubeletVersion: nodeStatusModule.KUBELET_VERSION,
         operatingSystem: 'linux',
         architecture: 'arm64',
       })
