@@ -193,7 +193,7 @@ export function hostWithoutDisk(size: MachineSize): Host {
         try {
           if (claim) await sources.persistentVolume(pod.metadata.namespace ?? 'default', claim)
           else if (isMadeOfFiles(volume)) await volumeFiles(pod, volume, sources)
-          else if (!volume.emptyDir && !volume.hostPath) {
+          else if (!volume.emptyDir && !volume.hostPath && !volume.image) {
             throw new ContainerConfigError(`volume "${volume.name}" has a type that this kubelet does not support`)
           }
         } catch (error) {
@@ -205,6 +205,9 @@ export function hostWithoutDisk(size: MachineSize): Host {
     },
     removeFilledVolumes: async () => {},
     removeVolumes: async () => {},
+    fillOnce: async () => {},
+    readEnvFile: () => Promise.reject(new ContainerConfigError('a simulated node has no files for fileKeyRef')),
+    createKey: () => Promise.reject(new ContainerConfigError('a simulated node makes no keys for podCertificate')),
     ensureFolder: async () => true,
     prepareNetworkFiles: async () => [],
     terminationMounts: async () => [],

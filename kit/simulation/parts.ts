@@ -106,6 +106,7 @@ export class ClusterWiring {
       this.journal.objectsOf(resource).get(resource.namespaced ? `${namespace}/${name}` : name) as
         | Stored<T>
         | undefined,
+    list: <T>(resource: Resource) => [...this.journal.objectsOf(resource).values()] as Stored<T>[],
   }
   readonly components: readonly Component[]
   readonly addedComponents: readonly string[]

@@ -19,7 +19,7 @@ function statusOf(subject: Pod, status: RuntimePodStatus, more: Partial<Paramete
     probes: {},
     runtimeName: 'docker',
     hostIp: '10.244.0.11',
-    judgeResize: () => 'Fits',
+    judgeResize: () => undefined,
     nowMs: NOW,
     isTerminal: false,
     ...more,

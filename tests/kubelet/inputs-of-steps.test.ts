@@ -105,7 +105,7 @@ it('an init container that has succeeded does not wait, although its start had a
     probes: {},
     runtimeName: 'docker',
     hostIp: '10.0.0.1',
-    judgeResize: () => 'Fits',
+    judgeResize: () => undefined,
     nowMs: NOW,
     isTerminal: false,
   })
@@ -124,7 +124,7 @@ it.each([
     probes: {},
     runtimeName: 'docker',
     hostIp: '10.0.0.1',
-    judgeResize: () => 'Fits',
+    judgeResize: () => undefined,
     nowMs: NOW,
     isTerminal: false,
   })

@@ -5,15 +5,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
+import { linuxResources, sandboxResources } from '#kubelet/given/containers/container-config.ts'
 import { lowestOomScoreAdj, oomScoreAdj, verifyRunAsNonRoot } from '#kubelet/given/containers/container-security.ts'
+import { valueInEnvFile } from '#kubelet/given/containers/env-files.ts'
 import { containerEnvironment, type EnvironmentSources, expand } from '#kubelet/given/containers/environment.ts'
 import { resourceField } from '#kubelet/given/containers/resource-field.ts'
 import { verifySupported } from '#kubelet/given/containers/unsupported-fields.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { resourcesInPod } from '#kubelet/given/sync/pod-resources.ts'
 import { oversizedDir } from '#kubelet/given/volumes/empty-dir.ts'
 import { hostsFile, resolvConf, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import { checkedHostPath, containerMounts } from '#kubelet/given/volumes/volumes.ts'
 import { podReady } from '#kubelet/status/conditions.ts'
+import { qosClass } from '#kubelet/status/qos.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 
 const podWith = (spec: Partial<PodSpec>): Stored<Pod> => ({
@@ -23,9 +27,14 @@ const podWith = (spec: Partial<PodSpec>): Stored<Pod> => ({
 
 it('a container waits if the kubelet cannot give it the isolation that it asks for', async () => {
   const verify = (spec: Partial<PodSpec>, handler = 'runc') =>
-    verifySupported({ get: async () => ({ handler }) } as never, podWith(spec), { name: 'main' })
+    verifySupported({ client: { get: async () => ({ handler }) }, runtime: {} } as never, podWith(spec), {
+      name: 'main',
+    })
   await expect(verify({ hostUsers: false })).rejects.toThrow('does not implement hostUsers: false')
   await expect(verify({ runtimeClassName: 'gvisor' }, 'runsc')).rejects.toThrow('RuntimeHandler "runsc" not supported')
+  await expect(verify({ resourceClaims: [{ name: 'gpu' }] })).rejects.toThrow('does not implement resourceClaims')
+  const shared = { resources: { limits: { cpu: '1' } }, containers: [{ name: 'main' }, { name: 'other' }] }
+  await expect(verify(shared)).rejects.toThrow('cannot enforce spec.resources for several containers')
   await expect(verify({ runtimeClassName: 'usual', hostUsers: true })).resolves.toBeUndefined()
 })
 
@@ -33,6 +42,53 @@ it('a simulated image satisfies runAsNonRoot', async () => {
   const image = await createFakeRuntime().imageStatus('unknown:1')
   const pod = podWith({ securityContext: { runAsNonRoot: true } })
   expect(() => verifyRunAsNonRoot(pod, { name: 'main' }, image?.user)).not.toThrow()
+})
+
+it('hostnameOverride replaces the host name and its domain', () => {
+  const pod = podWith({ hostname: 'a', subdomain: 'b', hostnameOverride: 'mail.example.com' })
+  const hosts = hostsFile(pod, { podIp: '10.88.7.85', hostIp: '192.0.2.2', nodeName: 'node-1' })
+  expect(hosts).toContain('10.88.7.85\tmail.example.com\n')
+})
+
+describe('an env file', () => {
+  it.each([
+    ["# A='no'\n\n  A='one $two' # three\nA='later'", 'one $two'],
+    ["B='first\nA=line'\nA='two\nlines'\n", 'two\nlines'],
+    ["A= 'one'", ''],
+    ["B='one'\n", ''],
+  ])('%j gives A the value %j', (text, value) => expect(valueInEnvFile(text, 'A')).toBe(value))
+
+  it.each(['A=bare', "A ='one'", "A='open", "A='one' two", 'A'])('%j is refused', (text) => {
+    expect(() => valueInEnvFile(text, 'A')).toThrow("couldn't parse env file")
+  })
+})
+
+describe('a pod with resources of its own', () => {
+  const resources = { requests: { cpu: '1', memory: '1Gi' }, limits: { cpu: '1', memory: '1Gi' } }
+  const main = { name: 'main', resources: { limits: { cpu: '500m' } } }
+
+  it('has the QoS class of these', () => {
+    onlyForOurSolution(5, "that a pod's own resources decide its class")
+    expect(qosClass(podWith({ resources, containers: [main] }))).toBe('Guaranteed')
+  })
+
+  it('shows its limit to a container that has none', () => {
+    const limit = (name: string) =>
+      resourceField(
+        main,
+        { resource: `limits.${name}`, divisor: name === 'cpu' ? '1m' : '1Mi' },
+        {},
+        podWith({ resources }),
+      )
+    expect([limit('cpu'), limit('memory')]).toEqual(['500', '1024'])
+  })
+
+  it('gives its requests and limits to a single container', () => {
+    const pod = podWith({ resources, containers: [main] })
+    expect(sandboxResources(pod)).toBeUndefined()
+    const wanted = { cpuShares: 1024, cpuQuotaUs: 50_000, memoryLimitBytes: 2 ** 30 }
+    expect(linuxResources(resourcesInPod(pod, main))).toMatchObject(wanted)
+  })
 })
 
 describe('a resource field', () => {

@@ -21,6 +21,7 @@ async function resize(pod: string, resources: Container['resources']) {
 }
 
 const statusOf = (pod: Pod) => pod.status?.containerStatuses?.[0]
+const resizing = ({ status }: Pod) => status?.conditions?.find(({ type }) => type.startsWith('PodResize'))
 /** Resources of the pod's newest container, as the runtime reports them. */
 async function runtimeResources(pod: Pod) {
   const containers = await cluster.runtime.listContainers({ podUid: pod.metadata?.uid ?? '' })
@@ -43,7 +44,12 @@ describeWith(['kubectl'], 'resize', () => {
     const after = await cluster.untilPod('web', (pod) => statusOf(pod)?.resources?.limits?.cpu === '500m')
     expect(statusOf(after)).toMatchObject({ restartCount: 0, containerID: statusOf(before)?.containerID })
     expect(statusOf(after)?.resources).toEqual(wanted)
-    expect(after.status).not.toHaveProperty('resize')
+    expect(statusOf(after)?.allocatedResources).toEqual(wanted.requests)
+    expect(after.status).toMatchObject({ allocatedResources: wanted.requests, resources: wanted })
+    expect(resizing(after)).toBeUndefined()
+    expect([before.metadata.generation, after.metadata.generation, after.status?.observedGeneration]).toEqual([1, 2, 2])
+    expect(after.status?.conditions?.map(({ observedGeneration }) => observedGeneration)).toEqual([2, 2, 2, 2, 2])
+    await expect.poll(() => cluster.kubectl.output('get events')).toMatch(/ResizeCompleted.*"generation":2/)
     expect(await runtimeResources(after)).toEqual({
       cpuShares: 256,
       cpuQuotaUs: 50_000,
@@ -64,7 +70,7 @@ describeWith(['kubectl'], 'resize', () => {
     expect(await runtimeResources(after)).toMatchObject({ cpuShares: 307 })
   })
 
-  it('changes sidecars like app containers, and refuses to change other init containers', async () => {
+  it('changes sidecars and other init containers like app containers', async () => {
     const initContainers = [
       main({ requests: { cpu: '10m' } }, { name: 'setup', command: ['true'] }),
       main({ requests: { cpu: '10m' } }, { name: 'side', restartPolicy: 'Always' }),
@@ -80,10 +86,11 @@ describeWith(['kubectl'], 'resize', () => {
     const id = sidecarOf(after)?.containerID?.replace(/^.*:\/\//, '') ?? ''
     expect((await cluster.runtime.containerStatus(id))?.resources).toMatchObject({ cpuShares: 256 })
     expect(sidecarOf(after)?.restartCount).toBe(0)
-
-    await request('side', '9000')
-    await cluster.untilPod('grow', ({ status }) => status?.resize === 'Infeasible')
-    expect((await request('setup', '20m')).stderr).toContain('resources for non-sidecar init containers are immutable')
+    await request('setup', '20m')
+    await cluster.untilPod(
+      'grow',
+      ({ status }) => status?.initContainerStatuses?.[0]?.allocatedResources?.cpu === '20m',
+    )
   })
 
   it('does not lower a limit below the memory in use, which would kill the container', async () => {
@@ -94,18 +101,35 @@ describeWith(['kubectl'], 'resize', () => {
     await expect
       .poll(() => cluster.kubectl.output('get events'))
       .toContain('uses more memory than its new limit of 8Mi')
-    const waiting = await cluster.untilPod('full', ({ status }) => status?.resize === 'InProgress')
+    const waiting = await cluster.untilPod('full', (pod) => resizing(pod)?.reason === 'Error')
+    expect(resizing(waiting)).toMatchObject({ type: 'PodResizeInProgress', status: 'True', observedGeneration: 2 })
+    expect(statusOf(waiting)?.resources?.limits).toEqual({ memory: '64Mi' })
     expect(await runtimeResources(waiting)).toMatchObject({ memoryLimitBytes: 64 * 1024 * 1024 })
     await resize('full', memory('32Mi'))
     await cluster.untilPod('full', (pod) => statusOf(pod)?.resources?.limits?.memory === '32Mi')
   })
 
-  it('is Infeasible if the node is too small', async () => {
+  it('is refused if the node is too small', async () => {
     await cluster.runPod('huge', { containers: [main({ requests: { cpu: '100m' } })] })
-    await resize('huge', { requests: { cpu: '9000' } })
-    const after = await cluster.untilPod('huge', ({ status }) => status?.resize === 'Infeasible')
-    expect(await runtimeResources(after)).toMatchObject({ cpuShares: 102 })
-    expect(statusOf(after)?.resources?.requests?.cpu).toBe('100m')
+    const { stderr } = await resize('huge', { requests: { cpu: '9000' } })
+    expect(stderr).toContain("node didn't have enough allocatable resources: cpu, requested: 9000000, allocatable:")
+  })
+
+  it('removes the field status.resize of an earlier release', async () => {
+    const { metadata } = await cluster.runPod('old')
+    await cluster.kubectl.output(`patch pod old --subresource status --patch '{"status":{"resize":"Proposed"}}'`)
+    await cluster.kubectl.output('annotate pod old look=again')
+    const after = await cluster.untilPod('old', ({ status }) => !status?.resize)
+    expect(after.metadata.generation).toBe(metadata.generation)
+  })
+
+  it("counts a pod's own resources for its class and for the room on the node", async () => {
+    const limits = { cpu: '100m', memory: '64Mi' }
+    const pod = await cluster.runPod('whole', { resources: { requests: limits, limits } })
+    expect(pod.status).toMatchObject({ qosClass: 'Guaranteed', allocatedResources: limits, resources: { limits } })
+    const spec = { nodeName: NODE, containers: [main({})], resources: { requests: { cpu: '500' } } }
+    await cluster.client.create<Pod>(resourceOf.pods, { metadata: { name: 'vast', namespace: 'default' }, spec })
+    await cluster.untilPod('vast', ({ status }) => status?.reason === 'OutOfcpu')
   })
 
   it('is Deferred until the node has room', async () => {
@@ -115,11 +139,20 @@ describeWith(['kubectl'], 'resize', () => {
     await cluster.runPod('greedy', { containers: [main({ requests: { cpu: `${Number(allCpu) * 1000 - 500}m` } })] })
     await cluster.runPod('patient', { containers: [main({ requests: { cpu: '100m' } })] })
     await resize('patient', { requests: { cpu: '750m' } })
-    await cluster.untilPod('patient', ({ status }) => status?.resize === 'Deferred')
+    const waiting = await cluster.untilPod('patient', (pod) => resizing(pod)?.reason === 'Deferred')
+    expect(resizing(waiting)?.type).toBe('PodResizePending')
+    expect(resizing(waiting)?.message).toContain("Node didn't have enough resource: cpu, requested: 750")
+    expect(statusOf(waiting)?.allocatedResources).toEqual({ cpu: '100m' })
+
+    // A container that restarts in the meantime gets its old size again.
+    await cluster.runtime.stopContainer(statusOf(waiting)!.containerID!.replace(/^.*:\/\//, ''), 0)
+    const restarted = await cluster.untilPod('patient', (pod) => statusOf(pod)?.restartCount === 1)
+    expect(await runtimeResources(restarted)).toMatchObject({ cpuShares: 102 })
+
     await cluster.kubectl.output('delete pod greedy')
     // The next look, ten seconds later at most; a patch makes it come at once.
     await cluster.kubectl.output('annotate pod patient look=again')
-    const after = await cluster.untilPod('patient', ({ status }) => status?.resize === undefined)
+    const after = await cluster.untilPod('patient', (pod) => !resizing(pod))
     expect(await runtimeResources(after)).toMatchObject({ cpuShares: 768 })
   })
 

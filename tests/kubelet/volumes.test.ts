@@ -72,6 +72,8 @@ describe('the volumes of a pod', () => {
         : undefined,
     secret: async (_namespace, name) => (name === 'login' ? { data: { password: 'aGk=' } } : undefined),
     persistentVolume: async () => '/nowhere',
+    trustAnchors: async () => 'anchors',
+    podCertificate: async () => ({ privateKey: 'key', chain: 'chain' }),
     serviceAccountToken: async (pod, { audience, expirationSeconds }) =>
       `${pod.metadata.name} ${audience ?? 'api'} ${expirationSeconds}`,
   }

@@ -25,6 +25,8 @@ import { isCriRuntime, RUNTIMES } from '../data/runtime-names.ts'
 import { engineFiles } from '../host/engine-files.ts'
 import { nodeContainerName, runInNode } from '../network/node-container.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
+import { withPodCgroups } from '../runtimes/pod-cgroups.ts'
+import { unpackImage } from '../runtimes/unpack-image.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { bootFakeRuntime } from './boot-fake-runtime.ts'
 import { withVolumesIn } from './own-volumes.ts'
@@ -166,10 +168,15 @@ function dockerRuntime(flags: Flags) {
   const nodeContainer = nodeContainerName(clusterName, nodeName)
   const sandboxImage = 'brain-and-muscle/pause:1'
   const place = { clusterName, nodeName, network, nodeIp, nodeContainer, sandboxImage }
-  const rules = createNodeIptables(createDockerClient(), nodeContainer)
+  const docker = createDockerClient()
+  const rules = createNodeIptables(docker, nodeContainer)
   const engine = connectDocker()
-  const runtime = { ...createDockerRuntime(engine, place), removeImage: engine.removeImage }
-  return withHostPorts(runtime, (text) => rules.restore(text))
+  const runtime = {
+    ...createDockerRuntime(engine, place),
+    removeImage: engine.removeImage,
+    unpackImage: (image: string, folder: string) => unpackImage(docker, clusterName, image, folder),
+  }
+  return withHostPorts(withPodCgroups(runtime, docker, clusterName), (text) => rules.restore(text))
 }
 
 type Flags = ReturnType<typeof readFlags>

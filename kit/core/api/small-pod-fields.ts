@@ -20,6 +20,7 @@ const OF_POD = [
   'readinessGates',
   'imagePullSecrets',
   'hostname',
+  'hostnameOverride',
   'subdomain',
   'shareProcessNamespace',
   'hostPID',
@@ -28,11 +29,12 @@ const OF_POD = [
   'dnsConfig',
   'resourceClaims',
   'overhead',
+  'resources',
 ]
-const OF_CONTAINER = ['lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
+const OF_CONTAINER = ['lifecycle', 'volumeMounts', 'envFrom', 'securityContext', 'restartPolicy', 'restartPolicyRules']
 const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 const NEEDS_BIG_KUBELET =
-  /\.(volumes|volumeMounts|initContainers|envFrom|valueFrom|securityContext|runtimeClassName|hostUsers|hostNetwork)$/
+  /\.(volumes|volumeMounts|initContainers|envFrom|valueFrom|securityContext|runtimeClassName|hostUsers|hostNetwork|resources|restartPolicy)$/
 const NEEDS_BIG_SCHEDULER = /\.(schedulingGates|required\w+|whenUnsatisfiable)$/
 /** Other components obey these fields, and limits get an Event. So the small kubelet holds back no pod for them. */
 const NOT_FOR_KUBELET =

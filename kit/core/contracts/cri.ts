@@ -56,6 +56,10 @@ export interface PodSandboxConfig {
   readonly privileged?: boolean | undefined
   /** Whose processes the pod's containers see. Absent if each sees only its own. */
   readonly processes?: 'pod' | 'node' | undefined
+  /** The resources of all containers together. Only for a runtime that has `updatePodSandboxResources`. */
+  readonly resources?: LinuxContainerResources | undefined
+  /** The control group that enforces them. The runtime chooses it. */
+  readonly cgroupParent?: string | undefined
 }
 
 export interface MemoryVolume {
@@ -135,6 +139,8 @@ export interface ContainerConfig {
   readonly endsByItself?: boolean | undefined
   /** -1000 to 1000: the kernel first kills processes with a high score when memory runs out. */
   readonly oomScoreAdj?: number | undefined
+  /** The control group of its pod, if that has one. The runtime chooses it. */
+  readonly cgroupParent?: string | undefined
 }
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN'
@@ -274,6 +280,8 @@ export interface RuntimeService {
   stopPodSandbox(id: string): Promise<void>
   /** Also removes its containers. */
   removePodSandbox(id: string): Promise<void>
+  /** Changes the resources of all its containers together. Absent if the runtime cannot limit a whole pod. */
+  updatePodSandboxResources?(id: string, resources: LinuxContainerResources): Promise<void>
   /** Undefined when there is none. */
   podSandboxStatus(id: string): Promise<PodSandbox | undefined>
   listPodSandbox(filter?: { readonly podUid?: string }): Promise<readonly PodSandbox[]>
@@ -340,6 +348,8 @@ export interface ImageService {
   listImages(): Promise<readonly Image[]>
   /** Also succeeds if the image is gone, or if a container still needs it. */
   removeImage?(image: string): Promise<void>
+  /** Copies the files of an image on this machine into a folder of the node. Absent if the runtime cannot do that. */
+  unpackImage?(image: string, folder: string): Promise<void>
 }
 
 /** A command of `execSync` has run for too long. Upstream: `ErrCommandTimedOut`. */

@@ -3,15 +3,17 @@
  * its user may not read are left out.
  */
 import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
-import type { ConfigMap, Container, Node, Pod, Secret, Stored } from '#kit/api/objects.ts'
+import type { ClusterTrustBundle, ConfigMap, Container, Node, Pod, Secret, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'
 import type { VolumeFile } from '#kubelet/given/volumes/atomic-files.ts'
+import { trustAnchors } from '#kubelet/given/volumes/trust-bundles.ts'
 import { isMadeOfFiles, type VolumeSources, volumeFiles } from '#kubelet/given/volumes/volume-files.ts'
 
 /** What is stored now. */
 export interface ObjectSource {
   get<T>(resource: Resource, name: string, namespace?: string): Stored<T> | undefined
+  list<T>(resource: Resource): readonly Stored<T>[]
 }
 
 export async function podFiles(cluster: ObjectSource, pod: Pod, containerName: string): Promise<Map<string, string>> {
@@ -26,6 +28,9 @@ export async function podFiles(cluster: ObjectSource, pod: Pod, containerName: s
     hostIp: pod.status?.hostIP ?? '',
     allocatable: cluster.get<Node>(resources.nodes, pod.spec?.nodeName ?? '')?.status?.allocatable ?? {},
     serviceAccountToken: async () => 'A simulated pod has no token. Use kubectl create token.\n',
+    trustAnchors: async (projection) =>
+      trustAnchors(cluster.list<ClusterTrustBundle>(resources.clusterTrustBundles), projection),
+    podCertificate: () => Promise.reject(new Error('A simulated pod has no certificate.')),
     persistentVolume: () => Promise.reject(new Error('A simulated volume has no files.')),
   }
   const container = findContainer(pod, containerName)

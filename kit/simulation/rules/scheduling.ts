@@ -140,7 +140,7 @@ export const podsAreScheduled: EndRule = {
     const isPreempting = pods.some(({ spec, status }) => !spec?.nodeName && status?.nominatedNodeName)
     if (isPreempting && pods.some(({ metadata }) => metadata.deletionTimestamp)) return
     const isOn = ({ spec }: Pod, node: Stored<Node>) => spec?.nodeName === node.metadata.name
-    const candidates = nodes.filter((node) => !pods.some((pod) => isOn(pod, node) && pod.status?.resize))
+    const candidates = nodes.filter((node) => !pods.some((pod) => isOn(pod, node) && isResizing(pod)))
     for (const pod of pods.filter(isWaiting)) {
       const { schedulingGates, schedulerName, preemptionPolicy } = pod.spec!
       if (schedulingGates?.length || schedulerName !== 'default-scheduler') continue
@@ -154,6 +154,8 @@ export const podsAreScheduled: EndRule = {
     }
   },
 }
+
+const isResizing = ({ status }: Pod) => status?.conditions?.some(({ type }) => type.startsWith('PodResize'))
 
 export const fits = (placement: Placement): boolean =>
   !mismatch(placement) && !lackOfRoom(placement) && !wrongNeighbours(placement)

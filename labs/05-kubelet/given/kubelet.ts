@@ -241,6 +241,8 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
       workers.stop()
       parts.statuses.stop()
       parts.podData.stop()
+      parts.trustBundles.stop()
+      parts.certificates.stop()
       await stopCreating()
       await server?.stop()
       client.close()

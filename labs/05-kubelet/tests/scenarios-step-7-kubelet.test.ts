@@ -80,7 +80,11 @@ describe('A pod', () => {
         expect(ofPod.map(({ reason, message, count }) => [reason, message, count]).sort()).toEqual([
           ['Created', 'Container created', 1],
           ['Killing', 'Stopping container main', 1],
-          ['Pulled', 'Container image "brain-and-muscle/demo:1" already present on machine and can be accessed by the pod', 1],
+          [
+            'Pulled',
+            'Container image "brain-and-muscle/demo:1" already present on machine and can be accessed by the pod',
+            1,
+          ],
           ['Started', 'Container started', 1],
         ])
       }),

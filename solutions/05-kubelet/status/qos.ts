@@ -6,6 +6,8 @@
  */
 import type { Container, Pod } from '#kit/api/objects.ts'
 import { parseQuantity, quantityValue } from '#kit/api/quantity.ts'
+import { containersInStartOrder } from '#kubelet/given/sync/pod-containers.ts'
+import { hasOwnResources } from '#kubelet/given/sync/pod-resources.ts'
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort'
 
@@ -25,7 +27,8 @@ const RESOURCES = ['cpu', 'memory'] as const
  * @lab 5.6 Find the QoS class
  */
 export function qosClass(pod: Pod): QosClass {
-  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]
+  // If the pod has resources of its own, they decide, as if the pod were a single container.
+  const containers = hasOwnResources(pod) ? [{ name: '', resources: pod.spec?.resources }] : containersInStartOrder(pod)
   const amounts = containers.flatMap((container) =>
     RESOURCES.map((resource) => {
       const limit = amount(container, 'limits', resource)

@@ -12,7 +12,7 @@ import { cpuMillicores, quantityValue } from '#kit/api/quantity.ts'
 import { type Amounts, namesAbove, onlyNamed } from '#kit/counting/amounts.ts'
 import { podAmounts } from '#kit/counting/pod-amounts.ts'
 import { type PodEnd, rejection } from '../sync/pod-end.ts'
-import { allocatedResources } from '../sync/resize-verdict.ts'
+import { withAllocatedResources } from '../sync/resize-verdict.ts'
 
 export interface NodeFacts {
   /** Undefined if the node is not registered. Then nobody knows which labels it will have. */
@@ -76,26 +76,20 @@ const knownRequests = new WeakMap<Pod, ReadonlyMap<string, number>>()
 function requestsOf(pod: Pod): ReadonlyMap<string, number> {
   const known = knownRequests.get(pod)
   if (known) return known
-  const { containers = [], initContainers = [], overhead } = pod.spec ?? {}
-  const counted = (container: Container) => withCountedRequests(container, pod)
-  const spec = { containers: containers.map(counted), initContainers: initContainers.map(counted), overhead }
-  const amounts = Object.entries({ ...podAmounts(spec, 'requests'), pods: '1' })
+  const amounts = Object.entries({ ...countedRequests(pod), pods: '1' })
   const requests = new Map(amounts.map(([name, quantity]) => [name, numberOf(name, quantity)]))
   knownRequests.set(pod, requests)
   return requests
 }
 
 /**
- * A container that waits to grow counts with what it has now. One that shrinks counts with its new size at once, because
+ * A pod that waits to grow counts with what it has now. One that shrinks counts with its new size at once, because
  * the scheduler may have given the difference to another pod already.
  */
-function withCountedRequests(container: Container, pod: Pod): Container {
-  const wanted = container.resources?.requests ?? {}
-  const allocated = allocatedResources(pod, container)?.requests ?? {}
-  return {
-    ...container,
-    resources: { requests: { ...wanted, ...onlyNamed(allocated, namesAbove(wanted, allocated)) } },
-  }
+function countedRequests(pod: Pod): Amounts {
+  const wanted = podAmounts(pod.spec ?? { containers: [] }, 'requests')
+  const allocated = podAmounts(withAllocatedResources(pod).spec ?? { containers: [] }, 'requests')
+  return { ...wanted, ...onlyNamed(allocated, namesAbove(wanted, allocated)) }
 }
 
 /** As for the scheduler, the ports of init containers do not count. */

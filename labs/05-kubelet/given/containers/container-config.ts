@@ -16,6 +16,7 @@ import {
 } from '#kit/contracts/cri.ts'
 import { containerHash } from '#kubelet/restart-policy.ts'
 import { hostPortLabel } from '../runtime/host-ports.ts'
+import { needsPodGroup, podResources, resourcesInPod } from '../sync/pod-resources.ts'
 import { expand } from './environment.ts'
 
 const CPU_PERIOD_US = 100_000
@@ -38,7 +39,13 @@ export function sandboxConfig(pod: Stored<Pod>, attempt: number, ip: string | un
     sysctls: sysctls && Object.fromEntries(sysctls.map((one) => [one.name, one.value])),
     privileged: containers.some(({ securityContext }) => securityContext?.privileged),
     processes: sharedProcesses(pod),
+    resources: sandboxResources(pod),
   }
+}
+
+/** The resources of the pod's control group. Undefined if the pod needs none. */
+export function sandboxResources(pod: Pod): LinuxContainerResources | undefined {
+  return needsPodGroup(pod) ? linuxResources(podResources(pod)) : undefined
 }
 
 /** Whose processes all containers of the pod see. Undefined if each sees only its own. */
@@ -47,8 +54,9 @@ export function sharedProcesses({ spec }: Pod): PodSandboxConfig['processes'] {
   return spec?.shareProcessNamespace ? 'pod' : undefined
 }
 
-/** A host name has at most 63 characters. */
+/** A host name has at most 63 characters, unless the pod overrides it. */
 export function hostnameOf({ metadata, spec }: Stored<Pod>): string {
+  if (spec?.hostnameOverride) return spec.hostnameOverride
   return (spec?.hostname ?? metadata.name).slice(0, 63).replace(/[-.]+$/, '')
 }
 
@@ -84,7 +92,7 @@ export function containerConfig(
       [criAnnotations.containerHash]: containerHash(container),
       [criAnnotations.restartCount]: String(attempt),
     },
-    resources: linuxResources(container.resources),
+    resources: linuxResources(resourcesInPod(pod, container)),
     stdin: container.stdin ?? false,
     stdinOnce: container.stdinOnce ?? false,
     tty: container.tty ?? false,

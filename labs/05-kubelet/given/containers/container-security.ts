@@ -11,8 +11,9 @@ import { join, resolve } from 'node:path'
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'
 import type { ContainerConfig } from '#kit/contracts/cri.ts'
+import { podAmounts } from '#kit/counting/pod-amounts.ts'
 import { qosClass } from '#kubelet/status/qos.ts'
-import { SYSTEM_CRITICAL_PRIORITY } from '../sync/pod-containers.ts'
+import { containersInStartOrder, SYSTEM_CRITICAL_PRIORITY } from '../sync/pod-containers.ts'
 import { ContainerConfigError } from './config-error.ts'
 
 export type Security = Pick<
@@ -59,10 +60,18 @@ export function oomScoreAdj(pod: Pod, container: Container, memoryCapacityBytes:
   if (qos === 'Guaranteed') return GUARANTEED_SCORE
   if (qos === 'BestEffort') return BEST_EFFORT_SCORE
   const { requests, limits } = container.resources ?? {}
-  const requested = memoryBytes(requests?.memory ?? limits?.memory ?? 0)
+  const requested = memoryBytes(requests?.memory ?? limits?.memory ?? 0) + shareOfPodRequest(pod)
   const score = BEST_EFFORT_SCORE - Math.floor((BEST_EFFORT_SCORE * requested) / memoryCapacityBytes)
   // Between the two other classes in any case.
   return Math.min(Math.max(score, BEST_EFFORT_SCORE + GUARANTEED_SCORE), BEST_EFFORT_SCORE - 1)
+}
+
+/** The memory that the pod requests beyond the requests of its containers is divided equally among them. */
+function shareOfPodRequest(pod: Pod): number {
+  const { spec } = pod
+  if (!spec?.resources?.requests?.memory) return 0
+  const ofContainers = podAmounts({ ...spec, resources: {}, overhead: {} }, 'requests').memory ?? 0
+  return (memoryBytes(spec.resources.requests.memory) - memoryBytes(ofContainers)) / containersInStartOrder(pod).length
 }
 
 const SYS_RESOURCE = 24n

@@ -9,6 +9,7 @@ import { isUtf8 } from 'node:buffer'
 import type { ConfigMap, Container, EnvVar, NodeStatus, Pod, Secret, Service } from '#kit/api/objects.ts'
 import { type AllAddresses, onlyThisAddress } from '../node/dual-stack.ts'
 import { ContainerConfigError } from './config-error.ts'
+import { valueInEnvFile } from './env-files.ts'
 import { resourceField } from './resource-field.ts'
 
 export interface EnvironmentSources {
@@ -16,6 +17,8 @@ export interface EnvironmentSources {
   configMap(namespace: string, name: string): Promise<ConfigMap | undefined>
   secret(namespace: string, name: string): Promise<Secret | undefined>
   services(): readonly Service[]
+  /** Absent until the pod's volumes are there. */
+  envFile?(volumeName: string, path: string): Promise<string>
   readonly podIp: string
   readonly hostIp: string
   /** Absent: pod and node have one each. */
@@ -104,7 +107,14 @@ async function variableValue(
 ): Promise<string | undefined> {
   const namespace = pod.metadata?.namespace ?? 'default'
   if (valueFrom?.fieldRef) return podField(pod, valueFrom.fieldRef.fieldPath, sources)
-  if (valueFrom?.resourceFieldRef) return resourceField(container, valueFrom.resourceFieldRef, sources.allocatable)
+  if (valueFrom?.resourceFieldRef) return resourceField(container, valueFrom.resourceFieldRef, sources.allocatable, pod)
+  if (valueFrom?.fileKeyRef) {
+    if (!sources.envFile) return undefined
+    const { volumeName, path, key, optional } = valueFrom.fileKeyRef
+    const found = valueInEnvFile(await sources.envFile(volumeName, path), key)
+    if (found || optional) return found || undefined
+    throw new ContainerConfigError(`environment variable key "${key}" not found in file "${path}"`)
+  }
   if (valueFrom?.configMapKeyRef) {
     const reference = valueFrom.configMapKeyRef
     return pick(

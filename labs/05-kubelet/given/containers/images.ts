@@ -12,6 +12,7 @@ import type { AuthConfig, ImageService } from '#kit/contracts/cri.ts'
 import { describeError, type Log, logIfBug, silentLog } from '#kit/contracts/log.ts'
 import { decideImage, LOOK_AGAIN_MS, type PullFailure, pullFailure, type WantedImage } from '#kubelet/image-pull.ts'
 import type { WaitingReason } from '#kubelet/status/container-statuses.ts'
+import { ContainerConfigError } from './config-error.ts'
 
 const LOCAL_PREFIX = 'brain-and-muscle/'
 
@@ -88,6 +89,11 @@ export function createImagePuller(images: ImageService, clock: Clock, log: Log =
       if (reason === 'ErrImageNeverPull') tell({ type: 'Warning', reason, message })
       else tell({ type: 'Normal', reason: 'BackOff', message: `Back-off pulling image "${image}"` })
       return refuse(reason, message, retryAfterMs, tell)
+    },
+    /** Copies the files of an image that is present into the folder of a volume. */
+    async unpack(image: string, folder: string): Promise<void> {
+      if (!images.unpackImage) throw new ContainerConfigError('this container runtime cannot mount image volumes')
+      await images.unpackImage(image, folder)
     },
     /** The user that runs the image's program. */
     userOf: async (image: string) => (await images.imageStatus(image))?.user,

@@ -3,13 +3,14 @@
  *
  * Source: kubernetes `pkg/api/v1/resource/helpers.go` (ExtractContainerResourceValue, MergeContainerResourceLimits).
  */
-import type { Container, EnvVar, NodeStatus } from '#kit/api/objects.ts'
+import type { Container, EnvVar, NodeStatus, Pod } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
+import { limitsInPod } from '../sync/pod-resources.ts'
 import { ContainerConfigError } from './config-error.ts'
 
 type ResourceField = NonNullable<NonNullable<EnvVar['valueFrom']>['resourceFieldRef']>
 
-/** Without a limit of its own, a container may use as much of these as the node has for pods. */
+/** Without a limit of its own or of its pod, a container may use as much of these as the node has for pods. */
 const LIMITED_BY_NODE = ['cpu', 'memory', 'ephemeral-storage']
 
 /**
@@ -21,10 +22,11 @@ export function resourceField(
   container: Container | undefined,
   { resource: path, divisor = '0' }: ResourceField,
   allocatable: NodeStatus['allocatable'],
+  pod: Pod = {},
 ): string {
   const [, kind, name = ''] = /^(limits|requests)\.(.+)$/.exec(path) ?? []
   if (!kind) throw new ContainerConfigError(`unsupported container resource: ${path}`)
-  const own = container?.resources?.[kind as 'limits' | 'requests']?.[name]
+  const own = (kind === 'limits' ? limitsInPod(pod, container) : container?.resources?.requests)?.[name]
   const ofNode = kind === 'limits' && LIMITED_BY_NODE.includes(name) ? allocatable?.[name] : undefined
   const isSet = own !== undefined && memoryBytes(own) !== 0
   const amount = (isSet ? own : ofNode) ?? '0'

@@ -26,6 +26,7 @@ export function isolationOptions(
     SecurityOpt: [...(noNewPrivileges ? ['no-new-privileges'] : []), ...(filter ? [`seccomp=${filter}`] : [])],
     ...(unmaskedProc && { MaskedPaths: [], ReadonlyPaths: [] }),
     OomScoreAdj: config.oomScoreAdj,
+    CgroupParent: config.cgroupParent,
     ...specialMounts(config.mounts),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The parts of a sandbox besides the network, shared by the containers of its pod: kernel parameters, and volumes in
- * memory.
+ * The parts of a sandbox besides the network, shared by the containers of its pod: kernel parameters, a control
+ * group, and volumes in memory.
  *
  * Docker unmounts a volume in memory when no container uses it any more, and its content is lost. The sandbox uses it as
  * long as the pod lives, so it outlives the other containers. Docker removes it together with the sandbox.
@@ -11,7 +11,7 @@ import type { MemoryVolume, Mount, PodSandboxConfig } from '#kit/contracts/cri.t
 import type { ContainerCreateBody, DockerEngine } from './docker-engine.ts'
 
 export function withSharedParts(body: ContainerCreateBody, config: PodSandboxConfig): ContainerCreateBody {
-  const { sysctls } = config
+  const { sysctls, cgroupParent: CgroupParent } = config
   const Mounts = inSandbox(config).map(({ sizeBytes, gid }, position) => {
     const options = [
       gid === undefined ? 'mode=0777' : `mode=2777,gid=${gid}`,
@@ -21,7 +21,8 @@ export function withSharedParts(body: ContainerCreateBody, config: PodSandboxCon
     const VolumeOptions = { NoCopy: true, Labels: {}, DriverConfig: { Name: 'local', Options } }
     return { Type: 'volume' as const, Source: '', Target: placeOf(position), VolumeOptions }
   })
-  return withIpv6({ ...body, HostConfig: { ...body.HostConfig, Sysctls: sysctls && { ...sysctls }, Mounts } }, config)
+  const HostConfig = { ...body.HostConfig, Sysctls: sysctls && { ...sysctls }, Mounts, CgroupParent }
+  return withIpv6({ ...body, HostConfig }, config)
 }
 
 /** Only the engine can look into its memory, and it would follow links. So a volume of which containers mount parts lies on the disk. */

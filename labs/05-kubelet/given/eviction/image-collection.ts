@@ -89,5 +89,7 @@ export function createImageCollection(options: ImageCollectionOptions) {
 }
 
 function imagesOf({ spec }: Pod): string[] {
-  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].flatMap(({ image }) => image ?? [])
+  const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+  const ofVolumes = (spec?.volumes ?? []).flatMap(({ image }) => image?.reference ?? [])
+  return [...containers.flatMap(({ image }) => image ?? []), ...ofVolumes]
 }

@@ -144,6 +144,8 @@ export function createFakeRuntime(options: FakeRuntimeOptions = {}): FakeRuntime
       calls.push(`updateContainerResources ${container.config.metadata.name}`)
       container.status = { ...container.status, resources }
     },
+    // Fake containers use nothing that a limit could restrict.
+    async updatePodSandboxResources() {},
     async usage() {
       const running = [...containers.values()].filter(({ status }) => status.state === 'CONTAINER_RUNNING')
       const ready = [...sandboxes.values()].filter(({ status }) => status.state === 'SANDBOX_READY')
@@ -203,6 +205,8 @@ export function createFakeRuntime(options: FakeRuntimeOptions = {}): FakeRuntime
       if (!isPresent(image)) throw new Error(`the fake runtime cannot pull images: ${image}`)
       return image
     },
+    // Fake containers have no files.
+    async unpackImage() {},
   }
 
   function pretendUsage(

@@ -7,12 +7,15 @@ import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount, RuntimeService } from '#kit/contracts/cri.ts'
 import type { Machine } from '#kubelet/node-status.ts'
 import { containerSecurity, type Security } from '../containers/container-security.ts'
+import { readEnvFile } from '../containers/env-files.ts'
 import { terminationMount, withTerminationMessages } from '../containers/termination-message.ts'
 import type { RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { exceededStorage } from '../sync/pod-end.ts'
 import { removeFilledVolumes } from '../volumes/filled-volumes.ts'
+import { fillOnce } from '../volumes/image-volumes.ts'
 import { type NetworkFacts, prepareNetworkFiles } from '../volumes/network-files.ts'
 import { type EngineFiles, localFiles } from '../volumes/node-files.ts'
+import type { PodKey } from '../volumes/pod-keys.ts'
 import type { RunAsRoot } from '../volumes/run-as-root.ts'
 import type { VolumeSources } from '../volumes/volume-files.ts'
 import { podDir, prepareVolumes, removeVolumes } from '../volumes/volumes.ts'
@@ -25,6 +28,11 @@ export interface Host {
   /** Removes the volumes that the kubelet has filled, such as those with Secrets and tokens. */
   removeFilledVolumes(podUid: string): Promise<void>
   removeVolumes(podUid: string): Promise<void>
+  /** Calls `fill`, unless an earlier call has filled this folder completely. */
+  fillOnce(folder: string, fill: () => Promise<void>): Promise<void>
+  readEnvFile(volumeFolder: string, path: string): Promise<string>
+  /** A new private key, and the request for its certificate. */
+  createKey(keyType: string): Promise<PodKey>
   /** Whether the folder of a PersistentVolume exists, after creating it if that is allowed. */
   ensureFolder(path: string, mayCreate: boolean): Promise<boolean>
   /** `/etc/hosts` and `/etc/resolv.conf`. */
@@ -60,6 +68,10 @@ export function openHost({ rootDir, podManifestPath, asRoot, engineFiles }: Host
     prepareVolumes: (pod, sources) => prepareVolumes(pod, rootDir, sources, asRoot, files),
     removeFilledVolumes: (podUid) => removeFilledVolumes(podDir(rootDir, podUid)),
     removeVolumes: (podUid) => removeVolumes(podUid, rootDir, asRoot),
+    fillOnce,
+    readEnvFile,
+    // Its library is large, and most pods need no certificate.
+    createKey: async (keyType) => (await import('../volumes/pod-keys.ts')).createKey(keyType),
     async ensureFolder(path, mayCreate) {
       if ((await files.modeOf(path)) !== undefined) return true
       if (mayCreate) await files.makeFolder(path, 0o777)

@@ -17,6 +17,7 @@ import type { Clock, Timer } from '#kit/contracts/clock.ts'
 import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { type Machine, type NotReadyReasons, newNode, nodeConditions, renewedLease } from '#kubelet/node-status.ts'
 import { isStoredAs } from '../status/is-stored-as.ts'
+import { withDeclaredFeatures } from './declared-features.ts'
 import { type NodeNetwork, withSecondNetwork } from './dual-stack.ts'
 import { withMaxPods, withResourcesOfOthers } from './node-resources.ts'
 import { type NodePressure, withPressure } from './pressure-conditions.ts'
@@ -59,7 +60,8 @@ export function startNodeReporter(options: NodeReporterOptions) {
     const previous = current?.status?.conditions ?? []
     const calm = nodeConditions(previous, notReady, clock.now())
     const conditions = withPressure(calm, previous, pressure, clock.now())
-    const wanted = withMaxPods(withSecondNetwork(newNode(machine, conditions), options.secondNetwork), options.maxPods)
+    const described = withDeclaredFeatures(newNode(machine, conditions))
+    const wanted = withMaxPods(withSecondNetwork(described, options.secondNetwork), options.maxPods)
     const wasReady = current?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
     const status = {
       ...current?.status,

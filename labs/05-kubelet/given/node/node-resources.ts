@@ -4,7 +4,6 @@
  * Source: kubernetes `pkg/kubelet/nodestatus/setters.go` (MachineInfo); "Reserve compute resources for system daemons".
  */
 import type { Node, NodeStatus } from '#kit/api/objects.ts'
-import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 
 /** The default of `--max-pods`. */
 export const MAX_PODS = 110
@@ -57,10 +56,4 @@ export function withMaxPods(node: Node, maxPods = MAX_PODS): Node {
   const capacity = { ...node.status?.capacity, pods }
   const allocatable = { ...node.status?.allocatable, pods }
   return { ...node, status: { ...node.status, capacity, allocatable } }
-}
-
-/** The allocatable resources as numbers, for calculations. */
-export function allocatableOf(machine: Hardware): { cpuMillicores: number; memoryBytes: number } {
-  const { allocatable } = nodeResources(machine)
-  return { cpuMillicores: cpuMillicores(allocatable?.cpu ?? 0), memoryBytes: memoryBytes(allocatable?.memory ?? 0) }
 }

@@ -5,13 +5,14 @@
  * Such a run is added to the runtime's data as a container that has exited. Nothing is decided here. The restart policy
  * of step 5.2 treats that container like any other.
  *
- * Guarantee: the result has each reported run of a pod with the policy `Never`, each reported success of an app
- * container under `OnFailure`, and each reported ephemeral container.
+ * Guarantee: the result has each reported run of a pod with the policy `Never`, each reported run of an app
+ * container that its policy does not repeat, and each reported ephemeral container.
  */
 import type { ContainerStatus as ApiContainerStatus, Pod, Stored } from '#kit/api/objects.ts'
 import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
 import { LOST } from '../status/lost-containers.ts'
 import { containersInStartOrder } from '../sync/pod-containers.ts'
+import { KILLED, restartsAfter } from '../sync/restart-rules.ts'
 import { attemptsOf, type RuntimePodStatus } from './runtime-pod-status.ts'
 
 /** The id of a sandbox that the runtime does not have any more. */
@@ -21,7 +22,7 @@ export const LOST_SANDBOX = 'lost'
 export function finalRuns(pod: Pod): ApiContainerStatus[] {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   if (getsNoNewSandbox(pod)) return [...initContainerStatuses, ...containerStatuses]
-  return pod.spec?.restartPolicy === 'OnFailure' ? containerStatuses.filter(hasSucceeded) : []
+  return containerStatuses.filter((reported) => isFinal(pod, reported))
 }
 
 /** @param pod must not be newer than `actual`, or a container that has just started would count as lost */
@@ -58,13 +59,14 @@ function insertInOrder(run: ContainerStatus, containers: readonly ContainerStatu
 }
 
 /** For a pod that has started a container. */
-function getsNoNewSandbox({ spec, status }: Pod): boolean {
-  const isDone = status?.containerStatuses?.every(hasSucceeded) ?? false
-  return spec?.restartPolicy === 'Never' || (spec?.restartPolicy === 'OnFailure' && isDone)
+function getsNoNewSandbox(pod: Pod): boolean {
+  const isDone = pod.status?.containerStatuses?.every((reported) => isFinal(pod, reported)) ?? false
+  return pod.spec?.restartPolicy === 'Never' || isDone
 }
 
-function hasSucceeded({ state }: ApiContainerStatus): boolean {
-  return state?.terminated?.exitCode === 0
+/** A container that is lost while it runs counts as killed. */
+function isFinal(pod: Pod, { name, state }: ApiContainerStatus): boolean {
+  return !state?.waiting && !restartsAfter(pod, name, state?.terminated?.exitCode ?? KILLED)
 }
 
 /** While Docker removes a container, the state of that container is unknown. */

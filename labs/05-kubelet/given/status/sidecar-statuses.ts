@@ -9,7 +9,7 @@ import { type ContainerStatusInput, containerStatus } from '#kubelet/status/cont
 import { isTerminalPhase, type PodPhase, podPhase } from '#kubelet/status/phase.ts'
 import { isSidecar, sidecarsOf } from '../sync/pod-containers.ts'
 
-interface Statuses {
+export interface Statuses {
   containers: ContainerStatus[]
   initContainers: ContainerStatus[]
 }

@@ -22,7 +22,7 @@ export function passedInitContainers(pod: Pod, { sandboxes, containers }: Runtim
   return (pod.spec?.initContainers ?? []).slice(0, Math.max(reached, 0))
 }
 
-/** Whether an init container keeps running beside the app containers. App containers have no such field. */
+/** Whether an init container keeps running beside the app containers. */
 export function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always'
 }
@@ -31,7 +31,7 @@ export function sidecarsOf({ spec }: Pod): Container[] {
   return (spec?.initContainers ?? []).filter(isSidecar)
 }
 
-/** Sidecars and app containers: those that run side by side, and can be resized. */
+/** Sidecars and app containers: those that run side by side. */
 export function longRunningContainers(pod: Pod): Container[] {
   return [...sidecarsOf(pod), ...(pod.spec?.containers ?? [])]
 }

@@ -19,7 +19,9 @@ import { generatePodStatus } from '../status/pod-status.ts'
 import { hasGone } from '../status/status-writer.ts'
 import { containersInStartOrder, eventSubject } from './pod-containers.ts'
 import { endOf, type PodEnd, rejectionOf } from './pod-end.ts'
-import { applyResizes, dueResizes, withRestartsToResize } from './resize-containers.ts'
+import { withRestartsToResize } from './resize-containers.ts'
+import { planResize, resizePod } from './resize-pod.ts'
+import { allowedPod } from './resize-verdict.ts'
 import { computeActions } from './sidecar-actions.ts'
 import { readAhead, startContainers } from './start-containers.ts'
 import { killContainer, stopEverything } from './stop-containers.ts'
@@ -52,7 +54,7 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   }
   if (before.sandboxes.every(({ id }) => id === LOST_SANDBOX)) report(parts, uid, before, memory)
 
-  const resizes = dueResizes(pod, before, parts.judgeResize)
+  const resizes = planResize(parts, pod, before)
   const probes = { failed: parts.prober.failed(uid), verdicts: parts.prober.verdicts(uid) }
   const needed = withRestartsToResize(computeActions(pod, before, probes), resizes.due)
   const actions = withEphemeralContainers(needed, pod, before)
@@ -60,13 +62,13 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   const killing = Promise.all(actions.containersToKill.map((target) => killContainer(parts, pod, target)))
   const mayTakeLong = actions.containersToKill.length > 0 && !actions.killPod
   await (mayTakeLong ? reportReadinessDuring(killing, parts, uid, before, memory) : killing)
-  const resizeAfterMs = actions.killPod ? undefined : await applyResizes(parts, pod, resizes)
+  const resizeAfterMs = actions.killPod ? undefined : await resizePod(parts, pod, memory, actions.sandboxId, resizes)
 
   let retryAfterMs: number | undefined
   if (actions.containersToStart.length > 0) {
     // The containers that were just killed have ended now, which `before` does not show.
     const current = actions.containersToKill.length > 0 ? await readPod(parts, pod) : before
-    retryAfterMs = await startContainers(parts, pod, memory, current, actions)
+    retryAfterMs = await startContainers(parts, allowedPod(pod, parts.judgeResize), memory, current, actions)
   }
   const isAsBefore =
     !actions.killPod &&
@@ -144,11 +146,15 @@ async function terminate(
   parts.prober.forget(uid)
 }
 
-/** A pod that has ended keeps its object, for its logs and its status. It loses its address, its Secrets and its tokens. */
-async function releasePod({ addresses, podData, tokens, host }: SyncParts, podUid: string): Promise<void> {
+/** A pod that has ended keeps its object, for its logs and its status. It loses its address, its Secrets and its credentials. */
+async function releasePod(
+  { addresses, podData, tokens, certificates, host }: SyncParts,
+  podUid: string,
+): Promise<void> {
   addresses.release(podUid)
   podData.forget(podUid)
   tokens.forget(podUid)
+  certificates.forget(podUid)
   await host.removeFilledVolumes(podUid)
 }
 
@@ -205,6 +211,7 @@ export async function syncTerminatingPod(
   parts.backoff.forget(`${uid}/`)
   parts.images.forget(uid)
   parts.tokens.forget(uid)
+  parts.certificates.forget(uid)
   return true
 }
 
@@ -220,8 +227,9 @@ export function report(
   const waiting = { ...memory.waiting }
   const probes = parts.prober.verdicts(podUid)
   const nowMs = parts.clock.now()
+  const { groupResources, resizeError } = memory
   parts.statuses.write(podUid, (pod) =>
-    generatePodStatus({ ...parts, pod, runtime, waiting, probes, nowMs, isTerminal, end }),
+    generatePodStatus({ ...parts, pod, runtime, waiting, probes, nowMs, isTerminal, end, groupResources, resizeError }),
   )
 }
 

@@ -42,11 +42,13 @@ export class PodWorkers {
   constructor(parts: SyncParts) {
     this.#parts = parts
     parts.prober.onChange((podUid) => this.wake(podUid))
-    parts.tokens.onRenewed((podUid) => {
+    const refreshVolumes = (podUid: string) => {
       const worker = this.#workers.get(podUid)
-      if (worker) worker.memory.hasNewToken = true
+      if (worker) worker.memory.hasNewCredentials = true
       this.wake(podUid)
-    })
+    }
+    parts.tokens.onRenewed(refreshVolumes)
+    parts.certificates.onAnswered(refreshVolumes)
   }
 
   /** The API server shows a pod of this node, new or changed. */

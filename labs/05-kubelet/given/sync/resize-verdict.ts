@@ -1,55 +1,61 @@
 /**
- * Whether a node has room for a pod of another size.
+ * Whether a node has room for a pod of another size. Until it has, the pod keeps the resources that were allocated to
+ * it. The pod's status remembers them, so they survive a restart of the kubelet.
  *
- * Source: kubernetes `pkg/kubelet/kubelet.go` (canResizePod); KEP-1287.
+ * Source: kubernetes `pkg/kubelet/allocation/allocation_manager.go`; KEP-1287.
  */
 import type { Container, Pod, ResourceRequirements } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
+import type { Amounts } from '#kit/counting/amounts.ts'
+import { podAmounts } from '#kit/counting/pod-amounts.ts'
 import { isTerminalPhase } from '#kubelet/status/phase.ts'
-import { longRunningContainers } from './pod-containers.ts'
+import { containersInStartOrder } from './pod-containers.ts'
+import { hasOwnResources } from './pod-resources.ts'
 
-export interface Allocatable {
-  readonly cpuMillicores: number
-  readonly memoryBytes: number
+/** Returns why the resize of this pod must wait, or undefined if the pod may have what its spec says. */
+export type JudgeResize = (pod: Pod) => string | undefined
+
+const COUNTS = { cpu: cpuMillicores, memory: memoryBytes }
+
+/** @param podsOfNode may include this pod */
+export function judgeResize(pod: Pod, podsOfNode: () => readonly Pod[], allocatable: Amounts): string | undefined {
+  const allocated = withAllocatedResources(pod)
+  if (allocated === pod) return undefined
+  const others = podsOfNode()
+    .filter(({ metadata, status }) => metadata?.uid !== pod.metadata?.uid && !isTerminalPhase(status?.phase))
+    .map(withAllocatedResources)
+  for (const [name, count] of Object.entries(COUNTS)) {
+    const requestOf = ({ spec }: Pod) => count(podAmounts(spec!, 'requests')[name] ?? 0)
+    const requested = requestOf(pod)
+    const used = others.reduce((sum, other) => sum + requestOf(other), 0)
+    const capacity = count(allocatable[name] ?? 0)
+    if (requested <= requestOf(allocated) || requested <= capacity - used) continue
+    return `Node didn't have enough resource: ${name}, requested: ${requested}, used: ${used}, capacity: ${capacity}`
+  }
+  return undefined
 }
 
-/** Infeasible: it will never fit. Deferred: it does not fit beside the pods that are there now. */
-export type ResizeVerdict = 'Infeasible' | 'Deferred' | 'Fits'
-
-/** @param onNode all pods of the node, this one may be among them */
-export function judgeResize(pod: Pod, onNode: readonly Pod[], allocatable: Allocatable): ResizeVerdict {
-  const wanted = longRunningContainers(pod).map(({ resources }) => resources)
-  if (!fits(wanted, allocatable)) return 'Infeasible'
-  const others = onNode.filter(
-    ({ metadata, status }) => metadata?.uid !== pod.metadata?.uid && !isTerminalPhase(status?.phase),
-  )
-  return fits([...wanted, ...others.flatMap(allocated)], allocatable) ? 'Fits' : 'Deferred'
+/** The pod as it may run now: with its new size if that fits, and otherwise with its old one. */
+export function allowedPod<P extends Pod>(pod: P, judge: JudgeResize): P {
+  return judge(pod) === undefined ? pod : withAllocatedResources(pod)
 }
 
-/** The resources that a container has. While a resize waits, they are not yet the desired ones. */
-export function allocatedResources({ status }: Pod, { name, resources }: Container): ResourceRequirements | undefined {
+/** The pod with the resources that its status shows. If no request has changed, this is the same object. */
+export function withAllocatedResources<P extends Pod>(pod: P): P {
+  const { spec, status } = pod
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
-  return statuses.find((one) => one.name === name)?.resources ?? resources
-}
-
-function allocated(pod: Pod): (ResourceRequirements | undefined)[] {
-  return longRunningContainers(pod).map((container) => allocatedResources(pod, container))
-}
-
-function fits(all: readonly (ResourceRequirements | undefined)[], allocatable: Allocatable): boolean {
-  return (
-    requested(all, 'cpu', cpuMillicores) <= allocatable.cpuMillicores &&
-    requested(all, 'memory', memoryBytes) <= allocatable.memoryBytes
-  )
-}
-
-/** A resource with a limit and no request counts as requested with its limit. */
-function requested(
-  all: readonly (ResourceRequirements | undefined)[],
-  resource: 'cpu' | 'memory',
-  read: (text: string) => number,
-): number {
-  return all
-    .map((resources) => resources?.requests?.[resource] ?? resources?.limits?.[resource])
-    .reduce((total, amount) => total + (amount === undefined ? 0 : read(amount)), 0)
+  const resourcesOf = ({ name, resources }: Container): ResourceRequirements | undefined => {
+    const reported = statuses.find((one) => one.name === name)
+    if (!reported?.resources) return resources
+    return { ...reported.resources, requests: reported.allocatedResources ?? reported.resources.requests }
+  }
+  const own = (hasOwnResources(pod) && status?.resources) || spec?.resources
+  const isSame =
+    Object.entries(spec?.resources?.requests ?? {}).every(([name, amount]) => own?.requests?.[name] === amount) &&
+    containersInStartOrder(pod).every((one) => isSameJson(resourcesOf(one)?.requests, one.resources?.requests))
+  if (!spec || isSame) return pod
+  const allocated = (container: Container) => ({ ...container, resources: resourcesOf(container) })
+  const containers = spec.containers.map(allocated)
+  return { ...pod, spec: { ...spec, resources: own, containers, initContainers: spec.initContainers?.map(allocated) } }
 }

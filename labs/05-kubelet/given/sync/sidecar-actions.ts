@@ -12,6 +12,7 @@ import type { ProbeVerdict } from '#kubelet/status/container-statuses.ts'
 import { latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { basicActions, withoutEphemeralContainers, withoutUnknownStates } from './basic-actions.ts'
 import { isSidecar, passedInitContainers, sidecarsOf } from './pod-containers.ts'
+import { actionsWithRules, hasRestartRules } from './restart-rules.ts'
 
 export interface ProbeResults {
   readonly failed: FailedProbes
@@ -20,6 +21,11 @@ export interface ProbeResults {
 }
 
 export function computeActions(pod: Pod, actual: RuntimePodStatus, probes: ProbeResults): PodActions {
+  const compute = (shown: Pod, status: RuntimePodStatus) => actionsWithSidecars(shown, status, probes)
+  return hasRestartRules(pod) ? actionsWithRules(pod, actual, compute) : compute(pod, actual)
+}
+
+function actionsWithSidecars(pod: Pod, actual: RuntimePodStatus, probes: ProbeResults): PodActions {
   const status = withoutUnknownStates(withoutEphemeralContainers(pod, actual))
   const sidecars = sidecarsOf(pod)
   if (sidecars.length === 0) return basicActions(pod, status, probes.failed)

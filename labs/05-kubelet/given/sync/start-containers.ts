@@ -25,6 +25,7 @@ import { verifySupported } from '../containers/unsupported-fields.ts'
 import { attemptsOf, latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { restartsOfLost } from '../status/lost-containers.ts'
 import { memoryVolumesOf } from '../volumes/empty-dir.ts'
+import { imageVolumesOf } from '../volumes/image-volumes.ts'
 import { withNetworkFiles } from '../volumes/network-files.ts'
 import { claimOf } from '../volumes/persistent-volumes.ts'
 import { type HeldMounts, holdSubPaths } from '../volumes/sub-path.ts'
@@ -62,6 +63,7 @@ export async function startContainers(
   if (actions.createSandbox) {
     try {
       sandboxId = await runtime.runPodSandbox(config)
+      memory.groupResources = config.resources
     } catch (error) {
       const message = `Failed to create pod sandbox: ${describeError(error)}`
       recorder.record(eventSubject(pod), 'Warning', 'FailedCreatePodSandBox', message)
@@ -71,7 +73,8 @@ export async function startContainers(
     }
   }
   if (podIp === '') podIp = (await runtime.podSandboxStatus(sandboxId))?.ip ?? ''
-  const sources = parts.volumeSources(uid, podIp ?? parts.hostIp)
+  const envFile = (volume: string, path: string) => parts.host.readEnvFile(volumes[volume]!, path)
+  const sources = { ...parts.volumeSources(uid, podIp ?? parts.hostIp), envFile }
   const networkFiles = await parts.host.prepareNetworkFiles(pod, { ...parts, podIp })
   const delays: number[] = []
   for (const name of actions.containersToStart) {
@@ -189,22 +192,29 @@ async function startContainer(
     return fail({ reason: decision.reason, message: decision.message }, decision.retryAfterMs)
   }
 
-  const image = await parts.images.ensure(
-    uid,
-    container,
-    ({ type, reason, message }) => recorder.record(subject, type, reason, message),
-    () =>
-      pullCredentials(pod, place.environmentSources.secret, (message) =>
-        recorder.record(eventSubject(pod), 'Warning', 'FailedToRetrieveImagePullSecret', message),
-      ),
-  )
-  if (!image.ready) return fail(image.waiting, image.retryAfterMs)
+  const imageVolumes = imageVolumesOf(pod, container)
+  for (const wanted of [...imageVolumes, container]) {
+    const image = await parts.images.ensure(
+      uid,
+      wanted,
+      ({ type, reason, message }) => recorder.record(subject, type, reason, message),
+      () =>
+        pullCredentials(pod, place.environmentSources.secret, (message) =>
+          recorder.record(eventSubject(pod), 'Warning', 'FailedToRetrieveImagePullSecret', message),
+        ),
+    )
+    if (!image.ready) return fail(image.waiting, image.retryAfterMs)
+  }
 
   let id: string
   let held: HeldMounts | undefined
   const release = () => held?.release().catch((error: unknown) => parts.log.error(`mounts of container ${name}`, error))
   try {
-    await verifySupported(parts.client, pod, container)
+    await verifySupported(parts, pod, container)
+    for (const { name: volume, image = '' } of imageVolumes) {
+      const folder = place.volumes[volume]!
+      await parts.host.fillOnce(folder, () => parts.images.unpack(image, folder))
+    }
     const environment = await containerEnvironment(pod, container, place.environmentSources, (message) =>
       recorder.record(subject, 'Warning', 'InvalidEnvironmentVariable', message),
     )

@@ -3,7 +3,7 @@ import type { Pod, Service } from '#kit/api/objects.ts'
 import type { EventRecorder } from '#kit/client/event-recorder.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
-import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
+import type { ImageService, LinuxContainerResources, RuntimeService } from '#kit/contracts/cri.ts'
 import type { ListWatch } from '#kit/contracts/list-watch.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import { Backoff } from '#kubelet/backoff.ts'
@@ -13,15 +13,17 @@ import { PodAdmission } from '../admission/pod-admission.ts'
 import { createImagePuller } from '../containers/images.ts'
 import type { AllAddresses } from '../node/dual-stack.ts'
 import type { Host } from '../node/host.ts'
-import { allocatableOf, nodeResources } from '../node/node-resources.ts'
+import { nodeResources } from '../node/node-resources.ts'
 import { createProber } from '../probes/prober.ts'
 import { withStaticPods } from '../static-pods/mirror-pods.ts'
 import { createStatusWriter } from '../status/status-writer.ts'
 import type { ClusterDns } from '../volumes/network-files.ts'
 import type { EngineFiles } from '../volumes/node-files.ts'
+import { createPodCertificates } from '../volumes/pod-certificates.ts'
 import { createPodData } from '../volumes/pod-data.ts'
 import { createPodTokens } from '../volumes/pod-tokens.ts'
 import type { RunAsRoot } from '../volumes/run-as-root.ts'
+import { createTrustBundles } from '../volumes/trust-bundles.ts'
 import type { VolumeSources } from '../volumes/volume-files.ts'
 import { createPodAddresses } from './pod-addresses.ts'
 import { eventSubject } from './pod-containers.ts'
@@ -54,8 +56,10 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
   const statuses = createStatusWriter({ client: withStaticPods(client), clock, log })
   const tokens = createPodTokens({ client, clock, log })
   const podData = createPodData({ client, clock, log, ensureFolder: given.host.ensureFolder })
+  const trustBundles = createTrustBundles({ client, clock, log })
+  const { createKey } = given.host
+  const certificates = createPodCertificates({ client, clock, log, recorder, nodeName: machine.name, createKey })
   const { allocatable = {} } = nodeResources(machine)
-  const forPods = allocatableOf(machine)
   const node = { hostIp: machine.ip, nodeName: machine.name }
   const admission = new PodAdmission({
     client,
@@ -73,6 +77,8 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
     statuses,
     tokens,
     podData,
+    trustBundles,
+    certificates,
     memoryCapacityBytes: machine.memoryBytes,
     addresses: createPodAddresses(machine.podCidr),
     images: createImagePuller(images, clock, log),
@@ -93,9 +99,11 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
       ...podData.sourcesOf(podUid),
       services: () => services.list(),
       serviceAccountToken: (pod, projection) => tokens.tokenFor(pod, projection),
+      trustAnchors: trustBundles.anchorsFor,
+      podCertificate: certificates.credentialsFor,
     }),
-    /** Whether this node has room for a pod as it should be now. */
-    judgeResize: (pod: Pod) => judgeResize(pod, admittedPods(), forPods),
+    /** Why this node has no room for the pod's new size. Undefined if it has. */
+    judgeResize: (pod: Pod) => judgeResize(pod, admittedPods, allocatable),
   }
 }
 
@@ -114,11 +122,17 @@ export interface PodMemory {
   /** Why containers could not be started, by name. */
   waiting: Record<string, WaitingReason>
   volumes?: MadeVolumes
-  /** A token has been renewed, and is not in its volume yet. */
-  hasNewToken?: boolean
+  /** A token or a certificate has arrived, and is not in its volume yet. */
+  hasNewCredentials?: boolean
   /** `readAhead` has read all that a restart of its containers needs. */
   hasReadAhead?: boolean
   mountFailures: number
+  /** What the pod's control group was last set to. */
+  groupResources?: LinuxContainerResources | undefined
+  /** Why the last attempt to resize the pod has failed. */
+  resizeError?: string | undefined
+  /** By the reason of each Event about a resize: the generation for which it was last recorded. */
+  resizeEvents?: Readonly<Record<string, number>>
   /** When its empty directories were last measured. */
   measuredMs?: number
   /** Why the pod has to end because of its node. */

@@ -28,7 +28,7 @@ export async function makeVolumes(
   memory: PodMemory,
   podIp: string,
 ): Promise<Record<string, string>> {
-  memory.hasNewToken = false
+  memory.hasNewCredentials = false
   try {
     const volumes = await parts.host.prepareVolumes(pod, parts.volumeSources(pod.metadata.uid, podIp))
     memory.volumes = { atMs: parts.clock.now(), metadata: metadataOf(pod), paths: volumes }
@@ -52,7 +52,7 @@ export async function refreshVolumes(
   if (!pod.spec?.volumes?.some(isMadeOfFiles)) return undefined
   const { atMs = Number.NEGATIVE_INFINITY, metadata } = memory.volumes ?? {}
   const dueMs = atMs + REFRESH_MS - parts.clock.now()
-  if (dueMs > 0 && metadata === metadataOf(pod) && !memory.hasNewToken) return dueMs
+  if (dueMs > 0 && metadata === metadataOf(pod) && !memory.hasNewCredentials) return dueMs
   return makeVolumes(parts, pod, memory, podIp).then(
     () => REFRESH_MS,
     () => mountRetryMs(memory.mountFailures - 1),

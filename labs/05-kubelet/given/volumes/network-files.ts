@@ -68,7 +68,8 @@ export function hostsFile(pod: Stored<Pod>, facts: NetworkFacts): string {
   const { podIp, hostIp, allAddresses = onlyThisAddress, nodeName } = facts
   const { metadata, spec } = pod
   const hostname = hostnameOf(pod)
-  const domain = spec?.subdomain && `${hostname}.${spec.subdomain}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`
+  const subdomain = spec?.hostnameOverride ? undefined : spec?.subdomain
+  const domain = subdomain && `${hostname}.${subdomain}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`
   const aliases = (spec?.hostAliases ?? []).map(({ ip, hostnames = [] }) => [ip, ...hostnames].join('\t'))
   const own = podIp
     ? [

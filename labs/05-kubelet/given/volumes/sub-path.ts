@@ -26,20 +26,23 @@ const CANNOT_MOUNT = 'This kubelet may not mount a folder as a subPath. Mount th
 const O_PATH = 0o10000000
 
 /**
- * Opens the file or folder at this path in the volume. Missing folders are created, with the mode of the volume. Links
- * are followed as long as they stay inside the volume.
+ * Opens the file or folder at this path in the volume. Links are followed as long as they stay inside the volume.
+ *
+ * @param mayCreate whether missing folders are created, with the mode of the volume
  */
-export async function openInside(volume: string, path: string): Promise<FileHandle> {
+export async function openInside(volume: string, path: string, mayCreate = true): Promise<FileHandle> {
   let current = await open(volume, O_PATH)
   try {
     const top = await placeOf(current)
     const { mode } = await current.stat()
     for (const name of path.split('/').filter(Boolean)) {
       const child = join(pathOf(current), name)
-      const isNew = await mkdir(child).then(
-        () => true,
-        () => false,
-      )
+      const isNew =
+        mayCreate &&
+        (await mkdir(child).then(
+          () => true,
+          () => false,
+        ))
       // Node's message would name the file descriptor, so each attempt would make another Event.
       const next = await open(child, O_PATH).catch(({ code }: NodeJS.ErrnoException) => {
         throw new ContainerConfigError(`subPath "${path}" cannot be opened: ${code}`)
@@ -60,7 +63,7 @@ export async function openInside(volume: string, path: string): Promise<FileHand
 }
 
 /** The open file, for every process of this machine that may look into this one. */
-const pathOf = ({ fd }: FileHandle) => `/proc/${process.pid}/fd/${fd}`
+export const pathOf = ({ fd }: FileHandle) => `/proc/${process.pid}/fd/${fd}`
 const placeOf = (file: FileHandle) => readlink(pathOf(file))
 
 export interface HeldMounts {
@@ -99,6 +102,7 @@ export async function holdSubPaths(
   }
   // Pods cannot write to these, so their links are the kubelet's own.
   const safe = new Set(spec?.volumes?.filter(isMadeOfFiles).map(({ name }) => name))
+  const images = new Set(spec?.volumes?.filter(({ image }) => image).map(({ name }) => name))
   const hold = async (mount: Mount, position: number): Promise<Mount> => {
     const { name = '' } = volumeMounts[position] ?? {}
     const volume = volumes[name] ?? ''
@@ -106,7 +110,7 @@ export async function holdSubPaths(
     if (path === '' || safe.has(name)) return mount
     const hostPath = join(folder, String(position))
     if (!engineFiles || engineFiles.isVisible(volume)) {
-      const file = await openInside(volume, path)
+      const file = await openInside(volume, path, !images.has(name))
       releases.push(() => file.close())
       const needsEngine = engineFiles && (await file.stat()).isDirectory()
       if (!needsEngine) return { ...mount, hostPath, ...(await place(file, hostPath, rights)) }

@@ -1,5 +1,5 @@
 /**
- * The pod's volumes, as directories on this machine that its containers mount: emptyDir, hostPath, and those made of files
+ * The pod's volumes, as directories on this machine that its containers mount: emptyDir, hostPath, images, and those made of files
  * (volume-files.ts). They live under `<root>/pods/<uid>/volumes/<name>` and go with the pod.
  *
  * Source: kubernetes `pkg/volume`, `pkg/kubelet/kubelet_getters.go` (getPodVolumeDir).
@@ -54,11 +54,13 @@ export async function removeVolumes(podUid: string, rootDir: string, asRoot?: Ru
   await deleteFolder(directory, asRoot)
 }
 
-/** The volumes that no container may write to: those that the kubelet fills, and claims that say so. */
+/** The volumes that no container may write to: those that the kubelet fills, images, and claims that say so. */
 export function readOnlyVolumes({ spec }: Pod): ReadonlySet<string> {
   const volumes = spec?.volumes ?? []
   return new Set(
-    volumes.filter((one) => isMadeOfFiles(one) || one.persistentVolumeClaim?.readOnly).map(({ name }) => name),
+    volumes
+      .filter((one) => isMadeOfFiles(one) || one.image || one.persistentVolumeClaim?.readOnly)
+      .map(({ name }) => name),
   )
 }
 
@@ -104,10 +106,15 @@ async function prepareVolume(
 ): Promise<string> {
   const claimName = claimOf(pod, volume)
   if (claimName) return sources.persistentVolume(pod.metadata.namespace ?? 'default', claimName)
-  if (!volume.emptyDir && !isMadeOfFiles(volume)) {
+  if (!volume.emptyDir && !volume.image && !isMadeOfFiles(volume)) {
     throw new ContainerConfigError(`volume "${volume.name}" has a type that this kubelet does not support`)
   }
   const directory = volumeDir(rootDir, pod.metadata.uid, volume.name)
+  if (volume.image) {
+    // It is filled when a container that mounts it starts.
+    await mkdir(directory, { recursive: true })
+    return directory
+  }
   const { fsGroup } = pod.spec?.securityContext ?? {}
   if (await mkdir(directory, { recursive: true })) {
     // Everybody may write. With an `fsGroup`, what is written belongs to that group.
