@@ -72,6 +72,7 @@ export function handleSubresource(call: Call): Promise<ApiResponse> {
  */
 const bindingStrategy: UpdateStrategy = {
   subresource: 'binding',
+  keepsGeneration: true,
   keepsManagedFields: true,
   prepare: (pod) => pod,
   validate: validateAnnotationChanges,

@@ -16,6 +16,8 @@ export interface UpdateStrategy {
   readonly subresource: string
   /** `managedFields` do not change: these fields have no owner. */
   readonly keepsManagedFields?: true
+  /** The change of the spec is not a new request of the user, so `generation` stays. */
+  readonly keepsGeneration?: true
   /** Limits the draft to the fields that may change here. Returns the draft or another. */
   prepare(draft: ApiObject, old: Stored<ApiObject>): ApiObject
   validate(draft: ApiObject, old: Stored<ApiObject>): readonly FieldError[]

@@ -166,6 +166,7 @@ async function prepareDraft(
   const deletionErrors = validateDeletionFields(draft, current)
   if (strategy.subresource !== 'scale') applyDefaults(row, draft, current)
   draft.metadata = updatedMetadata(draft, current, row)
+  if (strategy.keepsGeneration) draft.metadata = { ...draft.metadata, generation: current.metadata.generation ?? 1 }
   if (row.annotationsRaiseGeneration && !strategy.subresource)
     draft.metadata = raisedForAnnotations(draft.metadata, current)
   if (entries) context.fields.settle(draft, entries, current)
