@@ -2,6 +2,7 @@
  * When a failed probe ends a container, and when the next one starts. Source: kubernetes `prober/worker.go` (run),
  * `kuberuntime` (setTerminationGracePeriod, doBackOff), and the recording `probe-liveness-exec-failing` of kubelet 1.32.
  */
+
 import { expect, it } from 'vitest'
 import type { Container, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -12,6 +13,7 @@ import { backoffStartMs } from '#kubelet/given/sync/start-containers.ts'
 import { MemoryApiServer } from '#simulation/judge/memory-api-server.ts'
 import { inSimulatedTime } from '#simulation/judge/test-world.ts'
 import { hostWithoutDisk } from '#simulation/machine.ts'
+import { withKubelet } from '../../labs/05-kubelet/tests/simulated-kubelet.ts'
 
 const NODE = { nodeName: 'node-1', nodeIp: '10.244.0.11', podCidr: '10.244.1.0/24', rootDir: '/kubelet' }
 const IGNORES_SIGTERM = { name: 'main', image: 'web:1', command: ['sh', '-c', 'trap "" TERM; sleep 100000'] }
@@ -93,3 +95,16 @@ it('a container that is killed after an hour is judged by that run, which resets
   const containers = [attempt(2_000, 3_600_000), attempt(1_000, 2_000)]
   expect(backoffStartMs(IGNORES_SIGTERM, { sandboxes: [], containers }, true)).toBe(3_600_000)
 })
+
+it('a pod stays ready while a kubelet that has restarted waits for its readiness probe', () =>
+  withKubelet(async ({ create, until, world, stopKubelet, startKubelet }) => {
+    const readinessProbe = { exec: { command: ['sleep', '3'] }, timeoutSeconds: 5 }
+    const containers = [{ name: 'main', image: 'brain-and-muscle/demo:1', command: ['sleep', '1000'], readinessProbe }]
+    await create('web', '', { containers })
+    const ready = await until('web', ({ status }) => status?.containerStatuses?.[0]?.ready === true)
+    await stopKubelet()
+    await world.pass(1_000)
+    await startKubelet()
+    await world.pass(10_000)
+    expect((await until('web', () => true)).metadata?.resourceVersion).toBe(ready.metadata?.resourceVersion)
+  }))

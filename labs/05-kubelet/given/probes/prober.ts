@@ -38,6 +38,7 @@ interface Worker {
 
 export function createProber({ runtime, clock, log, warn }: ProberParts) {
   const workers = new Map<string, Worker>()
+  const createdMs = clock.now()
   let changed: (podUid: string) => void = () => {}
   const stopAsking = (worker: Worker) => {
     worker.isStopped = true
@@ -63,7 +64,8 @@ export function createProber({ runtime, clock, log, warn }: ProberParts) {
     const probe = container[`${kind}Probe`]
     const key = `${status.id}/${kind}`
     if (!probe || workers.has(key)) return
-    const state = initialProbeState(kind)
+    const isAdopted = status.startedAtMs < createdMs && hadPassed(pod, status, kind)
+    const state: ProbeState = { ...initialProbeState(kind), ...(isAdopted && { result: 'success' }) }
     const worker: Worker = { podUid: pod.metadata.uid, containerId: status.id, kind, probe, state }
     workers.set(key, worker)
     const ask = async () => {
@@ -161,6 +163,13 @@ export function createProber({ runtime, clock, log, warn }: ProberParts) {
       for (const [key, worker] of workers) stop(key, worker)
     },
   }
+}
+
+/** Whether an earlier kubelet has reported this probe's success. So its restart takes no pod out of a Service. */
+function hadPassed({ status }: Pod, { id }: ContainerStatus, kind: ProbeKind): boolean {
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+  const reported = statuses.find(({ containerID }) => containerID?.endsWith(`://${id}`))
+  return Boolean(kind === 'readiness' ? reported?.ready : kind === 'startup' && reported?.started)
 }
 
 const KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readiness']
