@@ -1,4 +1,4 @@
-/** The functions that expressions can use. All values are those of kube-apiserver 1.32, as `format` shows them. */
+/** The functions that expressions can use. All values are those of kube-apiserver, as `format` shows them. */
 import { expect, it } from 'vitest'
 import { evaluate } from '#apiserver/given/extensions/cel/programs.ts'
 
@@ -88,6 +88,25 @@ it.each([
   ['[0,1].exists(x, 1/x > 0)', 'true'],
   ['[1,2,3].map(x, x > 1, x * 2)', '[4, 6]'],
   ["'a?b'.contains('?')", 'true'],
+  ["{'a': 1, 'b': 2}.all(k, v, k != '' && v > 1)", 'false'],
+  ['[5, 1].exists(i, v, i == v)', 'true'],
+  ['[0, 1].existsOne(i, v, i == v)', 'false'],
+  ['[5, 6, 7].transformList(i, v, i != 1, i * v)', '[0, 14]'],
+  ["{'a': 1, 'b': 2}.transformMap(k, v, v > 1, k + k)", '{"b":"bb"}'],
+  ["{'a': 'x'}.transformMapEntry(k, v, {v: k})", '{"x":"a"}'],
+  ["[{'a': 1}].all(i, m, m.all(k, v, m.?a.orValue(0) == v + i))", 'true'],
+  ["['ccc', 'a', 'bb'].sortBy(x, -size(x))", '["ccc", "bb", "a"]'],
+  ['[3, 10, 1].sort()', '[1, 3, 10]'],
+  ['[1, 2, 1].distinct().reverse()', '[2, 1]'],
+  ['[[[1], [2]], [[3]]].flatten()', '[[1], [2], [3]]'],
+  ['[[[1], [2]], [[3]]].flatten(2)', '[1, 2, 3]'],
+  ['lists.range(5).slice(1, 3)', '[1, 2]'],
+  ["isSemver('v1.0')", 'false'],
+  ["isSemver('1.0-rc', true)", 'false'],
+  ["semver('v01.2', true) == semver('1.2.0+build')", 'true'],
+  ["semver('1.2.3-rc.1').patch()", '3'],
+  ["semver('1.0.0-rc.10').compareTo(semver('1.0.0-rc.9'))", '1'],
+  ["semver('1.0.0-rc.1').isLessThan(semver('1.0.0'))", 'true'],
 ])('%s is %s', (expression, value) => {
   expect(evaluate(`"%s".format([${expression}])`, {})).toMatchObject({ value })
 })
@@ -96,6 +115,8 @@ it.each([
   ["int('x')", "type conversion error from 'string' to 'int'"],
   ['optional.none().value()', 'optional.none() dereference'],
   ['9223372036854775807 + 1', 'integer overflow'],
+  ['[1].slice(0, 2)', 'cannot slice(0, 2), list is length 1'],
+  ["[1, 2].transformMapEntry(i, v, {'a': v})", 'insert failed: key a already exists'],
   ['1 / 0', 'division by zero'],
   ['[1, 2][5]', 'index out of bounds: 5'],
   ["{'a': 1}.b", 'no such key: b'],

@@ -45,13 +45,15 @@ function readOfPolicy({ draft, old }: AdmissionReview, cluster: ClusterView): Pa
 }
 
 async function readOfBinding(
-  { draft, old }: AdmissionReview,
+  { row, draft, old }: AdmissionReview,
   cluster: ClusterView,
 ): Promise<ParameterRead | undefined> {
   const { paramRef, policyName = '' }: BindingSpec = draft?.spec ?? {}
   const before: BindingSpec = old?.spec ?? {}
   if (!paramRef || (policyName === before.policyName && isDeepStrictEqual(paramRef, before.paramRef))) return undefined
-  const policy = await cluster.find<ValidatingAdmissionPolicy>(resources.validatingAdmissionPolicies, policyName)
+  const isMutating = row.resource === resources.mutatingAdmissionPolicyBindings
+  const policies = isMutating ? resources.mutatingAdmissionPolicies : resources.validatingAdmissionPolicies
+  const policy = await cluster.find<ValidatingAdmissionPolicy>(policies, policyName)
   const { namespace = '', name = '' } = paramRef
   const verb = name ? 'get' : 'list'
   return {

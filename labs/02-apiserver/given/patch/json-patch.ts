@@ -19,9 +19,9 @@ const MAX_COPIED_CHARACTERS = 3 * 1024 * 1024
 /**
  * The target after all operations; the target itself is not changed. A patch that is no list is a 400, an operation that
  * cannot be done (a parent that is missing, a `test` that fails) a 422 "the server rejected our request due to an error
- * in our request".
+ * in our request". With `mayFailTest`, a `test` that fails gives the unchanged target instead.
  */
-export function applyJsonPatch(target: Json, patch: Json): Json {
+export function applyJsonPatch(target: Json, patch: Json, { mayFailTest = false } = {}): Json {
   if (!Array.isArray(patch) || !patch.every(isMap))
     throw badRequest('json: cannot unmarshal object into Go value of type jsonpatch.Patch')
   if (patch.length > MAX_OPERATIONS) {
@@ -40,7 +40,9 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
     const within = { ...operation, from: source, path: destinationOf(root, `/target${path}`, operation.op, source) }
     if (within.op === 'copy') copied += sizeAt(root, within.from)
     if (copied > MAX_COPIED_CHARACTERS) throw copiesTooMuch(copied)
-    if (!namesItems(root, within.path) || !namesItems(root, within.from) || !isDone(root, within)) throw rejected()
+    if (namesItems(root, within.path) && namesItems(root, within.from) && isDone(root, within)) continue
+    if (mayFailTest && within.op === 'test') return target
+    throw rejected()
   }
   return root.target
 }

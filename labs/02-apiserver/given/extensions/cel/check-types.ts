@@ -80,7 +80,7 @@ class Checker {
       }
       case 'structExpr': {
         const { entries, messageName } = exprKind.value
-        if (messageName) return this.#fail(node, undeclared(messageName))
+        if (messageName) return this.#message(node, exprKind.value, variables)
         const keys = entries.map(({ keyKind }) => ({ item: keyKind.value as Node }))
         const values = entries.map(({ value, optionalEntry }) => ({ item: value!, isOptional: optionalEntry }))
         return mapOf(this.#common(keys, variables), this.#common(values, variables))
@@ -100,6 +100,22 @@ class Checker {
   #variable(node: Node, name: string, variables: VariableTypes): Type {
     if (Object.hasOwn(variables, name)) return variables[name]!
     return TYPES.includes(name) ? { name: 'type' } : this.#fail(node, undeclared(name))
+  }
+
+  /** A variable of the type `type` declares a message, and all messages whose names begin with its name. */
+  #message(node: Node, { messageName, entries }: KindOf<'structExpr'>, variables: VariableTypes): Type {
+    const declaration = variables[messageName.split('.')[0]!]
+    const declared = declaration?.name === 'type' ? declaration.of?.[0] : undefined
+    if (!declared) return this.#fail(node, undeclared(messageName))
+    for (const { keyKind, value, optionalEntry } of entries) {
+      const wanted = this.#field(node, declared, String(keyKind.value))
+      const whole = this.typeOf(value!, variables)
+      const type = optionalEntry ? (whole.of?.[0] ?? DYN) : whole
+      if (accepts(wanted, type, new Map())) continue
+      const types = `is '${showType(wanted)}' but provided type is '${showType(type)}'`
+      this.#fail(value!, `expected type of field '${keyKind.value}' ${types}`)
+    }
+    return { ...declared, name: messageName }
   }
 
   #field(node: Node, of: Type, field: string): Type {
@@ -184,9 +200,10 @@ class Checker {
       const why = 'cannot be range of a comprehension (must be list, map, or dynamic)'
       this.#fail(loop.iterRange!, `expression of type '${showType(range)}' ${why}`)
     }
-    const item = (isRange && range.of?.[0]) || DYN
+    const [first = DYN, second = DYN] = (isRange && range.of) || []
+    const [item, value] = loop.iterVar2 && range.name === 'list' ? [{ name: 'int' }, first] : [first, second]
     const start = this.typeOf(loop.accuInit!, variables)
-    const inLoop = { ...variables, [loop.iterVar]: item, [loop.accuVar]: start }
+    const inLoop = { ...variables, [loop.iterVar]: item, [loop.iterVar2]: value, [loop.accuVar]: start }
     this.typeOf(loop.loopCondition!, inLoop)
     const result = this.typeOf(loop.loopStep!, inLoop)
     return this.typeOf(loop.result!, { ...variables, [loop.accuVar]: result })

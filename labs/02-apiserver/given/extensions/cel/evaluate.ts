@@ -12,7 +12,7 @@ import { asOptional, attempt, charged, OPERATORS, type Scope, type Step } from '
 import { isSet, itemOf, Optional } from './optional.ts'
 import { type KindOf, type Node, optionalMacro, qualifiedName } from './parse.ts'
 import { callFirst } from './types.ts'
-import { TYPES, TypeValue, type Value } from './values.ts'
+import { Message, TYPES, TypeValue, type Value } from './values.ts'
 
 export function compile(node: Node): Step {
   const { exprKind } = node
@@ -121,15 +121,14 @@ function list({ elements, optionalIndices }: KindOf<'listExpr'>): Step {
 }
 
 function map({ entries, messageName }: KindOf<'structExpr'>): Step {
-  if (messageName) throw new Error(`undeclared reference to '${messageName}' (in container '')`)
   const steps = entries.map(({ keyKind, value, optionalEntry }) => ({
-    key: compile(keyKind.value as Node),
+    key: keyKind.case === 'fieldKey' ? () => keyKind.value : compile(keyKind.value as Node),
     value: compile(value!),
     optionalEntry,
   }))
   return (scope) => {
     scope.meter.spend(30)
-    const made = new Map<Value, Value>()
+    const made = messageName ? new Message(messageName) : new Map<Value, Value>()
     for (const { key, value, optionalEntry } of steps) {
       const name = key(scope)
       const item = value(scope)
@@ -145,7 +144,7 @@ function map({ entries, messageName }: KindOf<'structExpr'>): Step {
  * item. If it fails, a later item can still decide: `[0, 1].exists(x, 1/x > 0)` is true.
  */
 function loop(node: KindOf<'comprehensionExpr'>): Step {
-  const { iterVar, accuVar } = node
+  const { iterVar, iterVar2, accuVar } = node
   const [range, start, goesOn, step, end] = [
     node.iterRange,
     node.accuInit,
@@ -159,10 +158,14 @@ function loop(node: KindOf<'comprehensionExpr'>): Step {
     if (!Array.isArray(items) && !(items instanceof Map)) throw new Error('no such overload')
     const result: Scope = { meter, name: accuVar, value: start(scope), outer: scope }
     const item: Scope = { meter, name: iterVar, value: null, outer: result }
-    for (const one of items instanceof Map ? items.keys() : (items as readonly Value[])) {
-      item.value = one
-      if (goesOn(item) !== true) break
-      result.value = attempt(step, item)
+    const second: Scope = { meter, name: iterVar2, value: null, outer: item }
+    const isMap = items instanceof Map
+    for (const [key, value] of (items as ReadonlyMap<Value, Value>).entries()) {
+      // Two variables get the key or the index, and the value. One gets the key of a map, or the item of a list.
+      item.value = isMap ? key : iterVar2 ? BigInt(key as number) : value
+      second.value = value
+      if (goesOn(second) !== true) break
+      result.value = attempt(step, second)
     }
     return end(result)
   }

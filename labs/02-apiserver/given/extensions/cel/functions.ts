@@ -8,6 +8,7 @@ import { listFunctions } from './functions/lists.ts'
 import { quantityFunctions } from './functions/quantities.ts'
 import { textFunctions } from './functions/texts.ts'
 import { urlFunctions } from './functions/urls.ts'
+import { versionFunctions } from './functions/versions.ts'
 import { libraryFunctions } from './library-functions.ts'
 import { optionalFunctions } from './optional.ts'
 import { standardFunctions } from './standard-functions.ts'
@@ -21,6 +22,7 @@ const own: readonly CelFunction[] = [
   ...textFunctions,
   ...urlFunctions,
   ...quantityFunctions,
+  ...versionFunctions,
   ...addressFunctions,
   ...formatFunctions,
   ...authorizerFunctions,

@@ -7,7 +7,7 @@ import { isMap } from '#apiserver/patch/merge-patch.ts'
 import { type Schema, schemaOfField } from '../custom-resources/schema.ts'
 import { functionsNamed } from './functions.ts'
 import { callFirst } from './types.ts'
-import type { Value, ValueMap } from './values.ts'
+import { Opaque, typeNameOf, type Value, type ValueMap } from './values.ts'
 
 /** Undefined for a text that does not have the format. */
 const FORMATS: ReadonlyMap<string, (text: string) => Value | undefined> = new Map([
@@ -42,6 +42,16 @@ export function celValue(value: unknown, schema?: Schema): Value {
   if (isMap(value)) return celMap(value, schema)
   const isInteger = typeof value === 'number' && Number.isInteger(value) && schema?.type !== 'number'
   return isInteger ? BigInt(value) : ((value ?? null) as Value)
+}
+
+/** The opposite of `celValue`. Throws for a value that JSON does not have, such as a quantity. */
+export function jsonValue(value: Value): unknown {
+  if (typeof value === 'bigint') return Number(value)
+  if (Array.isArray(value)) return value.map(jsonValue)
+  if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [key, jsonValue(item)]))
+  if (value instanceof Uint8Array) return Buffer.from(value).toString('base64')
+  if (value instanceof Opaque) throw new Error(`a value of the type ${typeNameOf(value)} cannot be written as JSON`)
+  return value
 }
 
 /** Fields have escaped names, entries of maps do not. */

@@ -81,6 +81,9 @@ export function costOfCall(name: string, operands: readonly Value[]): number {
     case 'trim':
     case 'quantity':
     case 'isQuantity':
+    case 'semver':
+    case 'isSemver':
+    case 'jsonpatch.escapeKey':
     case 'isIP':
     case 'isCIDR':
     case 'ip':
@@ -105,6 +108,18 @@ export function costOfCall(name: string, operands: readonly Value[]): number {
     case 'indexOf':
     case 'lastIndexOf':
       return traversal(first)
+    case 'slice':
+    case 'reverse':
+    case '@merge':
+      return 1 + sizeOf(first)
+    case 'flatten':
+      return 1 + itemCount(first)
+    case 'lists.range':
+      return 1 + Math.max(0, Number(first))
+    case 'sort':
+    case 'distinct':
+    case '@sortByKeys':
+      return 1 + 2 * sizeOf(first) ** 2
     case 'sets.contains':
     case 'sets.intersects':
       return 1 + sizeOf(first) * sizeOf(second)
@@ -126,6 +141,11 @@ function traversal(value: Value): number {
   if (typeof value === 'string') return Math.floor(value.length * CHARACTER)
   if (Array.isArray(value)) return value.reduce((sum, item) => sum + traversal(item), 0)
   return value instanceof Map ? traversal([...value.keys(), ...value.values()]) : 1
+}
+
+/** With the items of inner lists. */
+function itemCount(value: Value): number {
+  return Array.isArray(value) ? value.reduce((sum, item) => sum + itemCount(item), 1) : 1
 }
 
 function joinedSize(list: Value, separator: Value): number {

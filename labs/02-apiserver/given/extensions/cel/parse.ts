@@ -5,6 +5,7 @@
  * Source: cel-spec `doc/langdef.md`; cel-go `parser/gen/CEL.g4`, `common/operators`.
  */
 import { parse } from '@bufbuild/cel'
+import { expandMacro } from './macros.ts'
 
 /**
  * Comments and texts, in which a question mark means nothing; and a sign with the question mark of optional access. A text
@@ -24,8 +25,9 @@ export function parseExpression(expression: string): ParsedExpression {
     return `${sign}${space} `
   })
   const parsed = parsePlain(plain, expression)
-  if (optional.size === 0 || !parsed.expr) return parsed
-  for (const node of nodesIn(parsed.expr)) makeOptional(node, parsed, optional)
+  const nodes = parsed.expr ? [...nodesIn(parsed.expr)] : []
+  if (optional.size > 0) for (const node of nodes) makeOptional(node, parsed, optional)
+  for (const node of nodes) expandMacro(node, nodesIn)
   for (const sign of optional) throw new Error(errorAt(expression, sign, "Syntax error: extraneous input '?'"))
   return parsed
 }
@@ -70,7 +72,7 @@ function makeOptional(node: Node, parsed: ParsedExpression, optional: Set<number
   }
   if (exprKind.case === 'structExpr') {
     const { entries } = exprKind.value
-    const starts = entries.map(({ keyKind }) => (keyKind.case === 'mapKey' ? startOf(keyKind.value, parsed) : 0))
+    const starts = entries.map(({ keyKind, value }) => startOf(keyKind.case === 'mapKey' ? keyKind.value : value!, parsed))
     for (const index of optionalItems(place, starts, optional)) entries[index]!.optionalEntry = true
   }
 }

@@ -7,6 +7,16 @@
 export type Value = null | boolean | bigint | number | string | Uint8Array | readonly Value[] | ValueMap | Opaque
 export type ValueMap = ReadonlyMap<Value, Value>
 
+/** A struct that an expression has built, such as `Object.spec{replicas: 3}`. */
+export class Message extends Map<Value, Value> {
+  readonly typeName: string
+
+  constructor(typeName: string) {
+    super()
+    this.typeName = typeName
+  }
+}
+
 /** A value that only its own functions understand, such as a quantity. */
 export abstract class Opaque {
   /** "kubernetes.Quantity" */

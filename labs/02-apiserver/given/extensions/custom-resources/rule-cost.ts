@@ -62,9 +62,12 @@ function estimate(node: Node | undefined, variables: Variables): Estimate {
       return callOf(target || name !== 'matches' ? name : '', operands)
     }
     case 'comprehensionExpr': {
-      const { iterRange, iterVar, accuInit, accuVar, loopCondition, loopStep, result } = exprKind.value
+      const { iterRange, iterVar, iterVar2, accuInit, accuVar, loopCondition, loopStep, result } = exprKind.value
       const range = estimate(iterRange, variables)
-      const inLoop = { ...variables, [iterVar]: { cost: 1, schema: itemOf(range.schema) }, [accuVar]: { cost: 1 } }
+      const item = { cost: 1, schema: itemOf(range.schema) }
+      const value = { cost: 1, schema: item.schema ?? schemaOfField(range.schema ?? {}, '') }
+      const declared = iterVar2 ? { [iterVar]: { cost: 1 }, [iterVar2]: value } : { [iterVar]: item }
+      const inLoop = { ...variables, ...declared, [accuVar]: { cost: 1 } }
       const step = estimate(loopCondition, inLoop).cost + estimate(loopStep, inLoop).cost
       const once = range.cost + estimate(accuInit, variables).cost + estimate(result, inLoop).cost
       return { cost: once + sizeOf(range) * step, size: sizeOf(range) }
@@ -137,6 +140,13 @@ function callOf(name: string, operands: readonly Estimate[]): Estimate {
       const comparing = item?.type === 'string' ? 1 + sizeOf({ cost: 0, schema: item }) * CHARACTER : 1
       return { cost: inside + sizeOf(first) * comparing }
     }
+    case 'slice':
+    case 'reverse':
+      return { ...first, cost: inside + sizeOf(first) }
+    case 'sort':
+    case 'distinct':
+    case '@sortByKeys':
+      return { ...first, cost: inside + 2 * sizeOf(first) ** 2 }
     case 'join': {
       const size = sizeOf(first) * sizeOf({ cost: 0, schema: itemOf(first.schema) })
       return { cost: inside + reading(size), size }
@@ -150,6 +160,8 @@ function callOf(name: string, operands: readonly Estimate[]): Estimate {
     case 'trim':
       return { cost: inside + reading(sizeOf(first)), size: sizeOf(first) }
     case 'ip':
+    case 'semver':
+    case 'isSemver':
     case 'isIP':
     case 'cidr':
     case 'isCIDR':

@@ -4,7 +4,7 @@
  *
  * Source: kubernetes `pkg/apis/admissionregistration/validation/validation.go`.
  */
-import type { ApiObject, MutatingWebhookConfiguration, ValidatingAdmissionPolicy } from '#kit/api/objects.ts'
+import type { ApiObject, MutatingAdmissionPolicy, MutatingWebhookConfiguration, ValidatingAdmissionPolicy } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { invalidValue, required } from '../../validation/field-errors.ts'
 import type { VariableTypes } from '../cel/check-types.ts'
@@ -43,6 +43,25 @@ export function validatePolicy(object: ApiObject): FieldError[] {
     ...auditAnnotations.flatMap(({ valueExpression }, index) =>
       errorsIn(valueExpression, `spec.auditAnnotations[${index}].valueExpression`, types, 'string', 'null_type'),
     ),
+  ]
+}
+
+export function validateMutatingPolicy(object: ApiObject): FieldError[] {
+  const { matchConditions, paramKind, mutations = [], variables = [] } = (object as MutatingAdmissionPolicy).spec ?? {}
+  const ofConditions = { ...VARIABLES, ...(paramKind && { params: DYN }) }
+  const withVariables = (count: number) =>
+    withPolicyVariables({ ...ofConditions, ...PATCH_TYPES }, variables.slice(0, count))
+  const types = withVariables(variables.length)
+  return [
+    ...conditionErrors(matchConditions, 'spec.matchConditions', ofConditions),
+    ...variables.flatMap(({ expression }, index) =>
+      expressionErrors(expression, `spec.variables[${index}].expression`, withVariables(index), []),
+    ),
+    ...mutations.flatMap(({ applyConfiguration, jsonPatch }, index) => {
+      const [field, result] = applyConfiguration ? ['applyConfiguration', 'Object'] : ['jsonPatch', 'list']
+      const patch = applyConfiguration ?? jsonPatch
+      return patch ? expressionErrors(patch.expression, `spec.mutations[${index}].${field}.expression`, types, [result]) : []
+    }),
   ]
 }
 
@@ -118,6 +137,12 @@ const namespaceObject = objectType('kubernetes.Namespace', {
   spec: objectType('kubernetes.NamespaceSpec', { finalizers: listOf(STRING) }),
   status: objectType('kubernetes.NamespaceStatus', { conditions: listOf(condition), phase: STRING }),
 })
+
+/** The messages that a mutation can build: `Object{…}` with its parts such as `Object.spec{…}`, and `JSONPatch{…}`. */
+const PATCH_TYPES: VariableTypes = {
+  Object: { name: 'type', of: [{ name: 'Object', field: () => DYN }] },
+  JSONPatch: { name: 'type', of: [objectType('JSONPatch', { ...texts('op path from'), value: DYN })] },
+}
 
 const WITHOUT_AUTHORIZER: VariableTypes = { object: DYN, oldObject: DYN, request, namespaceObject }
 

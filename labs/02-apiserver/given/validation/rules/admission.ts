@@ -3,6 +3,7 @@
  *
  * Source: kubernetes `pkg/apis/admissionregistration/validation`; apiserver `pkg/util/webhook/validation.go`.
  */
+import type { MatchResources } from '#kit/api/objects.ts'
 import {
   all,
   atMost,
@@ -20,7 +21,7 @@ import {
   uniqueBy,
   wordOf,
 } from '../checks.ts'
-import { duplicate, goValue, invalidValue, required } from '../field-errors.ts'
+import { duplicate, goValue, invalidValue, notSupported, required } from '../field-errors.ts'
 import { subdomainProblem } from '../names.ts'
 
 /** A list in which "*" stands for everything. */
@@ -104,6 +105,22 @@ const url: FieldCheck = (value, path) => {
 const matchConstraints: FieldCheck = (value, path) =>
   value ? needed()((value as Record<string, unknown>).resourceRules, `${path}.resourceRules`, {}) : [required(path)]
 
+/** A deletion has no object that a policy could change. */
+const withoutDeletions: FieldCheck = (value, path) => {
+  const { resourceRules = [] } = (value ?? {}) as MatchResources
+  return resourceRules.some(({ operations }) => operations?.includes('DELETE'))
+    ? [notSupported(`${path}.resourceRules.operations`, 'DELETE', ['*', 'CONNECT', 'CREATE', 'UPDATE'])]
+    : []
+}
+
+const onlyWithType =
+  (type: string): FieldCheck =>
+  (value, path, { patchType }) => {
+    if (patchType === type) return needed(`must be specified when patchType is ${type}`)(value, path, {})
+    const shown = `"{${path.split('.').at(-1)}}"`
+    return value && patchType ? [invalidValue(path, shown, `must not be specified when patchType is ${patchType}`)] : []
+  }
+
 const somethingToValidate: FieldCheck = (_value, path, { validations, auditAnnotations }) =>
   isMissing(validations) && isMissing(auditAnnotations)
     ? ['validations', 'auditAnnotations'].map((field) =>
@@ -148,6 +165,18 @@ export const admissionChecks: Readonly<Record<string, FieldChecks>> = {
     matchConditions,
     '': somethingToValidate,
   },
+  'admissionregistration.v1.MutatingAdmissionPolicySpec': {
+    matchConstraints: all(matchConstraints, withoutDeletions),
+    matchConditions,
+    mutations: needed('mutations must contain at least one item'),
+    reinvocationPolicy: chosen(['IfNeeded', 'Never']),
+  },
+  'admissionregistration.v1.Mutation': {
+    patchType: chosen(['ApplyConfiguration', 'JSONPatch']),
+    applyConfiguration: onlyWithType('ApplyConfiguration'),
+    jsonPatch: onlyWithType('JSONPatch'),
+  },
+  'admissionregistration.v1.MutatingAdmissionPolicyBindingSpec': { policyName: all(needed(), dnsSubdomain) },
   'admissionregistration.v1.ParamKind': { apiVersion: needed(), kind: needed() },
   'admissionregistration.v1.Variable': { name: needed('name is not specified') },
   'admissionregistration.v1.Validation': {

@@ -33,6 +33,7 @@ function replace(text: string, part: string, other: string, most = -1n): string 
 }
 
 export const textFunctions: readonly CelFunction[] = [
+  declare('jsonpatch.escapeKey(string) string', (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1')),
   declare('<string>.find(string) string', (text: string, pattern: string) => firstMatch(text, pattern)),
   declare('<string>.findAll(string) list(string)', (text: string, pattern: string) => findAll(text, pattern)),
   declare('<string>.findAll(string, int) list(string)', findAll),

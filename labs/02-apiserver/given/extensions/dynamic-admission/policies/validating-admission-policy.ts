@@ -4,19 +4,16 @@
  *
  * Source: apiserver `pkg/admission/plugin/policy/validating/dispatcher.go`.
  */
-import type { ApiObject, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '#kit/api/objects.ts'
+import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { StatusError, type StatusReason } from '#kit/api/status-error.ts'
 import type { AdmissionPlugin, AdmissionReview, ClusterView } from '../../../admission/plugin.ts'
 import { forbidden } from '../../../errors.ts'
-import { inVersion } from '../../../kinds/custom-kind.ts'
 import { evaluatorFor } from '../expressions.ts'
-import { isExempt, matchingView, type ObjectView } from '../webhooks/object-view.ts'
+import { isExempt, type ObjectView } from '../webhooks/object-view.ts'
 import { type Failure, failuresOf } from './evaluate.ts'
+import { parametersOf, viewIn } from './matching.ts'
 import { checkPolicyTypes } from './type-checks.ts'
-
-type MatchResources = NonNullable<ValidatingAdmissionPolicy['spec']>['matchConstraints']
 
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
@@ -97,20 +94,6 @@ async function failuresIn(
   }
 }
 
-const EVERYTHING = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] }
-
-/** Without rules, a binding counts for everything that its policy matches. */
-async function viewIn(match: MatchResources, review: AdmissionReview, cluster: ClusterView) {
-  const { resourceRules = [], excludeResourceRules = [], ...selectors } = match ?? {}
-  const concerned = ({ resourceNames = [] }: { resourceNames?: readonly string[] }) =>
-    resourceNames.length === 0 || resourceNames.includes(review.name)
-  const matching = { ...selectors, name: '' }
-  const excluded = await matchingView({ ...matching, rules: excludeResourceRules.filter(concerned) }, review, cluster)
-  if (excluded) return undefined
-  const rules = resourceRules.length === 0 ? [EVERYTHING] : resourceRules.filter(concerned)
-  return matchingView({ ...matching, rules }, review, cluster)
-}
-
 const CODES: Readonly<Record<string, number>> = {
   Forbidden: 403,
   Invalid: 422,
@@ -124,43 +107,3 @@ function refusal({ row, name }: AdmissionReview, why: string, reason = 'Invalid'
   return new StatusError(code, reason as StatusReason, message, { ...details, causes: [{ message: why }] })
 }
 
-type ParamKind = NonNullable<ValidatingAdmissionPolicy['spec']>['paramKind']
-type ParamRef = NonNullable<ValidatingAdmissionPolicyBinding['spec']>['paramRef']
-
-/**
- * The parameters of a policy: objects of a kind that the policy names. Its binding names the objects.
- *
- * The policy is checked once for each parameter. A policy without parameters gets null.
- *
- * @param namespace that of the request
- *
- * Source: apiserver `pkg/admission/plugin/policy/generic/policy_dispatcher.go` (CollectParams).
- */
-async function parametersOf(
-  kind: ParamKind,
-  ref: ParamRef,
-  namespace: string,
-  cluster: ClusterView,
-): Promise<readonly (ApiObject | null)[]> {
-  if (!kind || !ref) return [null]
-  const row = cluster.kindNamed(kind.apiVersion ?? '', kind.kind ?? '')
-  if (!row) throw new Error(`paramKind kind \`${kind.apiVersion}, Kind=${kind.kind}\` not known`)
-  const { namespaced } = row.resource
-  if (ref.namespace && !namespaced) {
-    throw new Error('paramRef.namespace must not be provided for a cluster-scoped `paramKind`')
-  }
-  const place = namespaced ? ref.namespace || namespace : undefined
-  if (place === '') {
-    throw new Error('cannot use namespaced paramRef in policy binding that matches cluster-scoped resources')
-  }
-  const found = cluster
-    .all({ plural: row.storagePrefix })
-    .filter(({ metadata }) => metadata.namespace === place)
-    .filter(({ metadata }) =>
-      ref.name ? metadata.name === ref.name : matchesLabelSelector(ref.selector, metadata.labels),
-    )
-  if (found.length === 0 && ref.parameterNotFoundAction === 'Deny') {
-    throw new Error('no params found for policy binding with `Deny` parameterNotFoundAction')
-  }
-  return inVersion(row, found, cluster.askWebhook)
-}

@@ -46,7 +46,7 @@ export async function askMutatingWebhooks(
 }
 
 /** Before it is stored, a new object has no `uid` and no time of creation. */
-function asSent(review: AdmissionReview): AdmissionReview {
+export function asSent(review: AdmissionReview): AdmissionReview {
   const { operation, draft, name } = review
   if (operation !== 'CREATE' || !draft?.metadata) return review
   const { uid, creationTimestamp, ...metadata } = draft.metadata
@@ -64,17 +64,30 @@ async function patchDraft(review: AdmissionReview, view: ObjectView, patch: unkn
     throw internalError(why)
   }
   try {
-    const shown = view.show(asSent(review).draft!)
-    const patched = await view.take(applyJsonPatch(shown, patch) as ApiObject, draft)
-    const changed = { ...patched, metadata: { ...patched.metadata, ...ownMetadata(draft, patched) } }
-    applyDefaults(review.row, changed, review.old)
-    if (isDeepStrictEqual(changed, draft)) return false
-    for (const field of Object.keys(draft)) delete draft[field]
-    Object.assign(draft, changed)
-    return true
+    return await changeDraft(review, view, (shown) => applyJsonPatch(shown, patch) as ApiObject)
   } catch (error) {
     throw internalError((error as Error).message)
   }
+}
+
+/**
+ * Replaces the draft with a changed one, which gets its defaults. Returns whether that differs.
+ *
+ * @param change gets the object as a webhook or a policy sees it
+ */
+export async function changeDraft(
+  review: AdmissionReview,
+  view: ObjectView,
+  change: (shown: ApiObject) => ApiObject,
+): Promise<boolean> {
+  const draft = review.draft!
+  const patched = await view.take(change(view.show(asSent(review).draft!)), draft)
+  const changed = { ...patched, metadata: { ...patched.metadata, ...ownMetadata(draft, patched) } }
+  applyDefaults(review.row, changed, review.old)
+  if (isDeepStrictEqual(changed, draft)) return false
+  for (const field of Object.keys(draft)) delete draft[field]
+  Object.assign(draft, changed)
+  return true
 }
 
 /** The metadata that only the server sets. */
@@ -86,7 +99,7 @@ function ownMetadata({ metadata = {} }: ApiObject, patched: ApiObject): ObjectMe
 /**
  * Which mutating webhooks to ask a second time. If a webhook changes the object, the built-in plugins and the webhooks before
  * it have not seen the result. So all plugins run once more, and then the webhooks with the policy `IfNeeded` that
- * were asked before the change.
+ * were asked before the change. Mutating policies take part in the same way.
  *
  * Source: apiserver `pkg/admission/plugin/webhook/mutating/reinvocationcontext.go`.
  */
