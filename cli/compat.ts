@@ -1,6 +1,6 @@
 /**
  * `npm run compat -- [--against FILE] [--only 19,35] [--verbose] [--json] [--mine LABS]`: compares the output of the real kubectl on
- * our cluster with a recording from Kubernetes 1.32, or with the recording in FILE.
+ * our cluster with a recording from Kubernetes, or with the recording in FILE.
  *
  * FILE has a transcript in each line, as JSON: `command`, `stdin`, `exit` (a number, or "timeout" for a command that had to be stopped), `stdout` and
  * `stderr`. The environment variable COMPAT_TRANSCRIPTS can also name it.
@@ -10,12 +10,14 @@
  * differences, with their reasons. --only compares only these lines of the file (the commands before them run, too). --verbose shows all differences,
  * also the accepted ones; --json prints them as JSON.
  *
- * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose] [--record]`: compares our API server
+ * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose]`: compares our API server
  * with another one that runs on this machine. Both get the requests of tests/recordings/requests, and their
  * objects are deleted afterwards. --verbose shows each difference. --only takes words in the names of scenarios:
  * "Pod,Deployment", "refuse", "change", "read", "patches", or "rules": one request for each rule of upstream's
- * validation, also for pairs of fields and for updates. --record compares nothing, and stores the other server's
- * answers to "rules" as the recording for the tests.
+ * validation, also for pairs of fields and for updates.
+ *
+ * `npm run compat -- --record FOLDER [--only kubectl,scheduler]`: compares nothing, and records anew what upstream's programs in
+ * FOLDER answer. tests/recordings/upstream/README.md lists the programs and the recordings.
  *
  * Exit code: 0 when nothing unexpected differs, 1 when something does, 2 for a wrong command line, 130
  * after Ctrl-C.
@@ -33,8 +35,8 @@ import { recordedLines } from '#tests/recordings/files.ts'
 import type { Transcript } from '#tests/recordings/kubectl/compare.ts'
 import { replayCommands } from '#tests/recordings/kubectl/replay-commands.ts'
 import { reportJson, reportLine, reportSummary } from '#tests/recordings/kubectl/report.ts'
+import { recordAnew } from '#tests/recordings/record.ts'
 import { compareServers, type OtherServer } from '#tests/recordings/requests/compare-servers.ts'
-import { recordVerdicts } from '#tests/recordings/requests/verdicts.ts'
 
 await runCommand(compat)
 
@@ -49,13 +51,12 @@ async function compat(args: string[]): Promise<number> {
       mine: { type: 'string' },
       server: { type: 'string' },
       token: { type: 'string', default: '' },
-      record: { type: 'boolean', default: false },
+      record: { type: 'string' },
     },
   })
   checkOwnCode(values.mine, values.server ? [] : [2, 3, 4])
-  if (values.record) {
-    if (!values.server) throw new UsageError('--record needs --server URL: the server whose answers are recorded.')
-    console.log(`${await recordVerdicts({ url: values.server, token: values.token })} answers recorded`)
+  if (values.record !== undefined) {
+    await recordAnew(values.record, values.only)
     return 0
   }
   if (values.server)

@@ -6,7 +6,6 @@ import {
   apiResourceList,
   apiVersions,
 } from '#apiserver/given/documents/discovery.ts'
-import { apiVersionOf } from '#kit/api/resources.ts'
 import { kindRows } from '#tests/apiserver/testing/all-kinds.ts'
 import { recording } from '../recordings/files.ts'
 
@@ -31,15 +30,12 @@ describe('discovery', () => {
   })
 })
 
-/** Resources that this server always serves, and a real one of this version only behind a feature gate. */
-const ADDED = ['v1/pods/resize']
-
 describe('discovery, compared with a real API server', () => {
   it('has the same content in its aggregated form, in the same order', () => {
     const upstream = recording<Record<string, Aggregated>>('discovery-aggregated.json')
     for (const core of [true, false]) {
       const theirs = upstream[core ? '/api' : '/apis']!
-      const ours = aggregatedDiscovery(served(), core, 'v2') as unknown as Aggregated
+      const ours = aggregatedDiscovery(kindRows, core, 'v2') as unknown as Aggregated
       const items = theirs.items.flatMap(withResources)
       expect(ours.items).toEqual(items)
     }
@@ -51,27 +47,17 @@ describe('discovery, compared with a real API server', () => {
     let compared = 0
     for (const { groupVersion = '', resources: theirs = [], ...envelope } of Object.values(upstream)) {
       if (theirs.length === 0) continue
-      const { resources: ours, ...ourEnvelope } = apiResourceList(served(), groupVersion)!
+      const { resources: ours, ...ourEnvelope } = apiResourceList(kindRows, groupVersion)!
       expect(ourEnvelope).toEqual({ ...envelope, groupVersion })
       expect(ours).toEqual(theirs)
       compared += ours.length
     }
     expect(compared).toBeGreaterThan(80)
     const { groups } = upstream['/apis'] as unknown as ReturnType<typeof apiGroupList>
-    const named = new Set(apiGroupList(served()).groups.map(({ name }) => name))
-    expect(apiGroupList(served()).groups).toEqual(groups.filter(({ name }) => named.has(name)))
+    const named = new Set(apiGroupList(kindRows).groups.map(({ name }) => name))
+    expect(apiGroupList(kindRows).groups).toEqual(groups.filter(({ name }) => named.has(name)))
   })
 })
-
-/** Without what is served here only. */
-function served(): typeof kindRows {
-  return kindRows.map((row) => ({
-    ...row,
-    subresources: row.subresources.filter(
-      ({ name }) => !ADDED.includes(`${apiVersionOf(row.resource)}/${row.resource.plural}/${name}`),
-    ),
-  }))
-}
 
 /** A group without resources is not here. */
 function withResources(item: Aggregated['items'][number]): Aggregated['items'] {

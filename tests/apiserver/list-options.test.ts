@@ -192,7 +192,7 @@ describe('the answers of a real server to bad requests', () => {
   })
   afterAll(() => server?.stop())
 
-  it.each(comparable.filter(([name]) => name !== 'version' && name !== 'bad-continue'))('%s', async (_, shape) => {
+  it.each(comparable.filter(([name]) => name !== 'bad-continue'))('%s', async (_, shape) => {
     const { httpStatus, text, ...expected } = shape.answer as Exclude<Shape['answer'], 'stream'>
     const got = await server.ask(shape.request.replace('GET ', ''))
     expect(got.status).toBe(httpStatus)

@@ -21,6 +21,19 @@ export function writeRecordedLines(name: string, values: readonly unknown[]): vo
   writeFileSync(new URL(`${name}.br`, directory), brotliCompressSync(text))
 }
 
+export function writeRecording(name: string, value: unknown): void {
+  writeRecordedLines(name, [value])
+}
+
+/** Descriptions of fields and columns are upstream's own text, so no recording has them. */
+export function withoutDescriptions(value: unknown): unknown {
+  const isDescription = (holder: object, key: string, text: unknown) =>
+    key === 'description' && typeof text === 'string' && !('kind' in holder)
+  return JSON.parse(JSON.stringify(value), function (key, inner) {
+    return isDescription(this, key, inner) ? undefined : inner
+  })
+}
+
 function recordedText(name: string): string {
   return brotliDecompressSync(readFileSync(new URL(`${name}.br`, directory))).toString('utf8')
 }

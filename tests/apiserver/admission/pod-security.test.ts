@@ -37,6 +37,27 @@ it('accepts a hardened pod at every level, and an ordinary one at baseline', () 
   ])
 })
 
+it('forbids another host in probes and hooks, from the standard of 1.34 on', () => {
+  const probing = pod(undefined, {}, { livenessProbe: { tcpSocket: { host: 'db', port: 1 } } })
+  expect(findings('baseline', probing)).toEqual([
+    'probe or lifecycle host (container "web" uses probe or lifecycle host "db")',
+  ])
+  expect(findings('baseline', probing, 'v1.33')).toEqual([])
+})
+
+it('lets a pod in a user namespace run as root, and only at baseline unmask /proc', () => {
+  const root = { ...hardened, runAsNonRoot: false, runAsUser: 0 }
+  expect(findings('restricted', pod(root, { hostUsers: false }))).toEqual([])
+  expect(findings('restricted', pod(root, { hostUsers: false }), 'v1.34')).toHaveLength(2)
+  const unmasked = pod({ ...hardened, procMount: 'Unmasked' }, { hostUsers: false })
+  expect(findings('baseline', unmasked)).toEqual([])
+  expect(findings('restricted', unmasked)).toEqual([expect.stringMatching(/^procMount/)])
+})
+
+it('allows image volumes at restricted', () => {
+  expect(findings('restricted', pod(hardened, { volumes: [{ name: 'a', image: { reference: 'b' } }] }))).toEqual([])
+})
+
 it.each<[PodSpec, string]>([
   [
     pod({ appArmorProfile: { type: 'Unconfined' } }),

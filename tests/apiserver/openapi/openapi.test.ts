@@ -48,15 +48,11 @@ describe('OpenAPI', () => {
       for (const [name, { properties = {}, required = [] }] of Object.entries(ours.components.schemas)) {
         const upstream = theirs.components.schemas[name]
         if (!upstream) continue
-        // Some fields are optional upstream that the declarations still call required.
         for (const [field, { enum: words }] of Object.entries(properties)) {
           expect([name, field, words]).toEqual([name, field, upstream.properties?.[field]?.enum])
         }
-        const fields = Object.keys(properties).filter(
-          (field) => !(name.endsWith('PodResourceClaim') && field === 'source'),
-        )
-        expect([name, fields.sort()]).toEqual([name, Object.keys(upstream.properties ?? {}).sort()])
-        expect([name, required.filter((field) => !upstream.required?.includes(field))]).toEqual([name, []])
+        expect([name, Object.keys(properties).sort()]).toEqual([name, Object.keys(upstream.properties ?? {}).sort()])
+        expect([name, required]).toEqual([name, (upstream.required ?? []).toSorted()])
       }
     }
   })

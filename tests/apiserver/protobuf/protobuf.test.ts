@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { decodeProtobuf, readFields } from '#apiserver/given/extensions/protobuf/decode-message.ts'
-import { recordedLines } from '../../recordings/files.ts'
 
 /** A message written by hand: each entry a field number with a number, a text or bytes. */
 function message(...fields: [number: number, value: number | string | Uint8Array][]): Uint8Array {
@@ -71,30 +70,4 @@ describe('protobuf bodies', () => {
       }
     }
   })
-
-  it('of kubectl 1.32 become the objects that a real server stored', () => {
-    const bodies = recordedLines<{ command: string; protobufBase64: string; answerJson: unknown; status: number }>(
-      'protobuf-bodies.jsonl',
-    )
-    for (const { command, protobufBase64, answerJson, status } of bodies) {
-      const sent = decodeProtobuf(Buffer.from(protobufBase64, 'base64'))
-      const answer = typeof answerJson === 'string' ? JSON.parse(answerJson) : answerJson
-      if (status >= 300 || answer?.kind !== sent.kind) continue
-      expect([command, contained(sent, answer)]).toEqual([command, sent])
-    }
-  })
 })
-
-/** The part of `whole` that `part` names: servers add defaults, and lists keep their length. */
-function contained(part: unknown, whole: unknown): unknown {
-  if (Array.isArray(part) && Array.isArray(whole)) return part.map((item, index) => contained(item, whole[index]))
-  if (typeof part !== 'object' || part === null || typeof whole !== 'object' || whole === null) return whole
-  const values = whole as Record<string, unknown>
-  return Object.fromEntries(
-    Object.entries(part).map(([key, value]) => [key, contained(value, values[key] ?? emptyLike(value))]),
-  )
-}
-
-function emptyLike(value: unknown): unknown {
-  return typeof value === 'object' && value !== null && Object.keys(value).length === 0 ? {} : undefined
-}

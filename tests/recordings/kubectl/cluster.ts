@@ -75,8 +75,8 @@ async function startParts(parts: Part[], log: Log): Promise<Omit<CompatCluster, 
   // Without chance between equal nodes: later commands depend on which node a pod is on.
   running(await startScheduler({ client: clientOf('kube-scheduler'), log, random: () => 0 }))
   const keys = { certificateAuthority: authority.cert, certificate: serving.cert, privateKey: serving.key }
-  await quiet(store)
-  return { server: server.url, ...keys, quiet: () => quiet(store) }
+  await quiet(() => store.revision)
+  return { server: server.url, ...keys, quiet: () => quiet(() => store.revision) }
 }
 
 interface Part {
@@ -104,11 +104,14 @@ async function startReadyServer(
 }
 
 /** Resolves when there was no write for some time. */
-async function quiet(store: SimEtcdStore): Promise<void> {
+export async function quiet(currentRevision: () => unknown): Promise<void> {
   const deadline = Date.now() + QUIET_TIMEOUT_MS
-  let [revision, since] = [store.revision, Date.now()]
+  let revision = await currentRevision()
+  let since = Date.now()
   while (Date.now() - since < QUIET_MS && Date.now() < deadline) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS))
-    if (store.revision !== revision) [revision, since] = [store.revision, Date.now()]
+    const now = await currentRevision()
+    if (now !== revision) since = Date.now()
+    revision = now
   }
 }

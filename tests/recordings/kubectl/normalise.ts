@@ -5,7 +5,7 @@
 import { API_LEVEL, KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 
 /** Any release of the kit's version of Kubernetes, also with the suffix of a distribution. */
-const PATCH_RELEASE = new RegExp(String.raw`\bv${API_LEVEL.major}\.${API_LEVEL.minor}\.\d+([+-][a-z][\w-]*)?`, 'g')
+const PATCH_RELEASE = new RegExp(String.raw`\bv${API_LEVEL.major}\.${API_LEVEL.minor}\.\d+([+-][a-z][\w.-]*)?`, 'g')
 
 /** The characters of generated names (Kubernetes: apimachinery `pkg/util/rand`). */
 const SAFE = '[bcdfghjklmnpqrstvwxz2456789]'

@@ -43,11 +43,7 @@ export async function replayCommands(
   { only, signal, onComparison }: ReplayOptions = {},
 ): Promise<Replay> {
   const cluster = await startCompatCluster(log)
-  const { server, certificateAuthority, certificate, privateKey } = cluster
-  const kubectl = createKubectl({ server, certificateAuthority, token: 'admin' })
-  mkdirSync(join(kubectl.directory, 'pki'))
-  writeFileSync(join(kubectl.directory, 'pki/api.crt'), certificate)
-  writeFileSync(join(kubectl.directory, 'pki/api.key'), privateKey)
+  const kubectl = kubectlFor(cluster)
   const comparisons: Comparison[] = []
   const occurred = new Set<AcceptedDifference>()
   const last = only ? Math.max(...only) : transcripts.length
@@ -68,11 +64,24 @@ export async function replayCommands(
   return { comparisons, outdated: only || signal?.aborted ? [] : ACCEPTED.filter((rule) => !occurred.has(rule)) }
 }
 
-async function give(
+type Target = Omit<CompatCluster, 'stop'>
+
+/** A kubectl whose folder has the files that the commands name. */
+export function kubectlFor(cluster: Target, program?: string): Kubectl {
+  const { server, certificateAuthority, certificate, privateKey } = cluster
+  const kubectl = createKubectl({ server, certificateAuthority, token: 'admin' }, program)
+  mkdirSync(join(kubectl.directory, 'pki'))
+  writeFileSync(join(kubectl.directory, 'pki/api.crt'), certificate)
+  writeFileSync(join(kubectl.directory, 'pki/api.key'), privateKey)
+  return kubectl
+}
+
+/** Runs the command of a transcript, and returns the new transcript. */
+export async function give(
   theirs: Transcript,
   next: Transcript | undefined,
   kubectl: Kubectl,
-  cluster: CompatCluster,
+  cluster: Target,
 ): Promise<Transcript> {
   const { command, stdin, exit } = theirs
   const wanted = normalise(theirs.stdout)
@@ -89,5 +98,11 @@ async function give(
   })
   // `rollout status` was recorded during the rollout.
   if (!next?.command.startsWith('kubectl rollout status')) await cluster.quiet()
-  return { command, exit: code ?? 'timeout', stdout, stderr }
+  return { command, exit: code ?? 'timeout', stdout: withoutExplanations(command, stdout), stderr }
+}
+
+/** `kubectl explain` indents descriptions with four spaces. They are upstream's text, so only the fields are kept. */
+function withoutExplanations(command: string, stdout: string): string {
+  if (!command.startsWith('kubectl explain')) return stdout
+  return stdout.replace(command.includes('--recursive') ? /^ {4}[^\t\n]*\n/gm : /^ {4}.*\n/gm, '')
 }

@@ -17,8 +17,13 @@ export interface AuthorizerSources extends NodeSources {
 
 /** Throws Forbidden when the user may not do this. Source: apiserver `pkg/endpoints/filters/authorization.go`. */
 export async function authorize(user: UserInfo, info: RequestInfo, sources: AuthorizerSources): Promise<void> {
-  if (await mayDo(user, info, sources)) return
-  throw info.isResourceRequest ? refusal(user, info) : pathRefusal(user, info)
+  if (!(await mayDo(user, info, sources))) throw info.isResourceRequest ? refusal(user, info) : pathRefusal(user, info)
+  // A WebSocket begins with GET. Without this check, a role that may read everything would also open shells.
+  if (info.verb === 'get' && opensStream(info)) await authorize(user, { ...info, verb: 'create' }, sources)
+}
+
+function opensStream({ apiGroup, resource, subresource }: RequestInfo): boolean {
+  return apiGroup === '' && resource === 'pods' && ['attach', 'exec', 'portforward'].includes(subresource)
 }
 
 export async function mayDo(user: UserInfo, info: RequestInfo, sources: AuthorizerSources): Promise<boolean> {

@@ -4,7 +4,7 @@
  * A rule is a line: verbs, API groups ("core" for the group without a name), resources and, if there is a fourth word, the
  * only names that it is for. A line of two words is about paths.
  *
- * Source: kubernetes `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy}.go`, 1.32.
+ * Source: kubernetes `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy}.go`.
  */
 
 export interface RoleFacts {
@@ -38,7 +38,8 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
       'impersonate core serviceaccounts',
       'create,delete,deletecollection,patch,update core pods,pods/attach,pods/exec,pods/portforward,pods/proxy',
       'create core pods/eviction',
-      'create,delete,deletecollection,patch,update core configmaps,events,persistentvolumeclaims,replicationcontrollers,replicationcontrollers/scale,secrets,serviceaccounts,services,services/proxy',
+      'create,delete,deletecollection,patch,update core configmaps,persistentvolumeclaims,replicationcontrollers,replicationcontrollers/scale,secrets,serviceaccounts,services,services/proxy',
+      'create,delete,deletecollection,patch,update core,events.k8s.io events',
       'create core serviceaccounts/token',
       'create,delete,deletecollection,patch,update apps daemonsets,deployments,deployments/rollback,deployments/scale,replicasets,replicasets/scale,statefulsets,statefulsets/scale',
       'create,delete,deletecollection,patch,update autoscaling horizontalpodautoscalers',
@@ -47,13 +48,15 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
       'create,delete,deletecollection,patch,update policy poddisruptionbudgets',
       'create,delete,deletecollection,patch,update networking.k8s.io ingresses,networkpolicies',
       'create,delete,deletecollection,get,list,patch,update,watch coordination.k8s.io leases',
+      'create,delete,deletecollection,patch,update resource.k8s.io resourceclaims,resourceclaimtemplates',
     ],
   },
   'system:aggregate-to-view': {
     aggregatesTo: 'view',
     rules: [
       'get,list,watch core configmaps,endpoints,persistentvolumeclaims,persistentvolumeclaims/status,pods,replicationcontrollers,replicationcontrollers/scale,serviceaccounts,services,services/status',
-      'get,list,watch core bindings,events,limitranges,namespaces/status,pods/log,pods/status,replicationcontrollers/status,resourcequotas,resourcequotas/status',
+      'get,list,watch core bindings,limitranges,namespaces/status,pods/log,pods/status,replicationcontrollers/status,resourcequotas,resourcequotas/status',
+      'get,list,watch core,events.k8s.io events',
       'get,list,watch core namespaces',
       'get,list,watch discovery.k8s.io endpointslices',
       'get,list,watch apps controllerrevisions,daemonsets,daemonsets/status,deployments,deployments/scale,deployments/status,replicasets,replicasets/scale,replicasets/status,statefulsets,statefulsets/scale,statefulsets/status',
@@ -62,6 +65,7 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
       'get,list,watch extensions daemonsets,daemonsets/status,deployments,deployments/scale,deployments/status,ingresses,ingresses/status,networkpolicies,replicasets,replicasets/scale,replicasets/status,replicationcontrollers/scale',
       'get,list,watch policy poddisruptionbudgets,poddisruptionbudgets/status',
       'get,list,watch networking.k8s.io ingresses,ingresses/status,networkpolicies',
+      'get,list,watch resource.k8s.io resourceclaims,resourceclaims/status,resourceclaimtemplates',
     ],
   },
   'system:auth-delegator': {
@@ -91,6 +95,10 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
   },
   'system:certificates.k8s.io:legacy-unknown-approver': {
     rules: ['approve certificates.k8s.io signers kubernetes.io/legacy-unknown'],
+  },
+  'system:cluster-trust-bundle-discovery': {
+    rules: ['get,list,watch certificates.k8s.io clustertrustbundles'],
+    subjects: ['Group:system:serviceaccounts'],
   },
   'system:discovery': {
     rules: ['get /api,/api/*,/apis,/apis/*,/healthz,/livez,/openapi,/openapi/*,/readyz,/version,/version/'],
@@ -142,14 +150,30 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
       'get,list,watch core namespaces',
       'get,list,watch storage.k8s.io csidrivers',
       'get,list,watch storage.k8s.io csistoragecapacities',
+      'get,list,watch resource.k8s.io deviceclasses',
+      'get,list,patch,update,watch resource.k8s.io resourceclaims',
+      'get,list,patch,update,watch resource.k8s.io resourceclaims/status',
+      'update core pods/finalizers',
+      'get,list,watch resource.k8s.io resourceslices',
+      'create,delete resource.k8s.io resourceclaims',
+      'get,list,watch resource.k8s.io devicetaintrules',
+      'patch,update resource.k8s.io resourceclaims/binding',
     ],
     subjects: ['User:system:kube-scheduler'],
   },
   'system:kubelet-api-admin': {
-    rules: ['get,list,watch core nodes', 'proxy core nodes', '* core nodes/log,nodes/metrics,nodes/proxy,nodes/stats'],
+    rules: [
+      'get,list,watch core nodes',
+      'proxy core nodes',
+      '* core nodes/log,nodes/metrics,nodes/proxy,nodes/stats',
+      '* core nodes/configz,nodes/healthz,nodes/pods',
+    ],
   },
   'system:monitoring': {
-    rules: ['get /healthz,/healthz/*,/livez,/livez/*,/metrics,/metrics/slis,/readyz,/readyz/*'],
+    rules: [
+      'get /flagz,/healthz,/healthz/*,/livez,/livez/*,/metrics,/metrics/slis,/readyz,/readyz/*,/statusz',
+      'get core nodes/metrics',
+    ],
     subjects: ['Group:system:monitoring'],
   },
   'system:node': {
@@ -192,6 +216,7 @@ export const clusterRoles: Readonly<Record<string, RoleFacts>> = {
       'get,list,watch core nodes',
       'create,patch,update core,events.k8s.io events',
       'list,watch discovery.k8s.io endpointslices',
+      'list,watch networking.k8s.io servicecidrs',
     ],
     subjects: ['User:system:kube-proxy'],
   },
@@ -271,6 +296,15 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'create,delete,get,list,patch,update,watch apps,extensions replicasets',
     'get,list,update,watch core pods',
   ],
+  'device-taint-eviction-controller': [
+    'delete,get,list,watch core pods',
+    'patch,update core pods/status',
+    'get,list,watch resource.k8s.io resourceclaims',
+    'get,list,watch resource.k8s.io resourceslices',
+    'get,list,watch resource.k8s.io deviceclasses',
+    'patch,update resource.k8s.io devicetaintrules/status',
+    'get,list,watch resource.k8s.io devicetaintrules',
+  ],
   'disruption-controller': [
     'get,list,watch apps,extensions deployments',
     'get,list,watch apps,extensions replicasets',
@@ -306,8 +340,6 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'get,list,patch,update,watch core persistentvolumes',
     'patch,update core persistentvolumeclaims/status',
     'get,list,watch core persistentvolumeclaims',
-    'create,patch,update core,events.k8s.io events',
-    'get core services',
   ],
   'generic-garbage-collector': ['delete,get,list,patch,update,watch * *'],
   'horizontal-pod-autoscaler': [
@@ -325,6 +357,10 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'update batch jobs/finalizers',
     'create,delete,list,patch,watch core pods',
   ],
+  'kube-apiserver-serving-clustertrustbundle-publisher': [
+    'attest certificates.k8s.io signers kubernetes.io/kube-apiserver-serving',
+    'create,delete,list,update,watch certificates.k8s.io clustertrustbundles',
+  ],
   'legacy-service-account-token-cleaner': [
     'get core configmaps kube-apiserver-legacy-service-account-token-tracking',
     'delete,patch core secrets',
@@ -339,6 +375,7 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'patch,update core nodes/status',
     'patch,update core pods/status',
     'delete,get,list,watch core pods',
+    'get,list,watch coordination.k8s.io leases',
   ],
   'persistent-volume-binder': [
     'create,delete,get,list,update,watch core persistentvolumes',
@@ -350,11 +387,15 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'list,watch core nodes',
     'create,patch,update core,events.k8s.io events',
     'watch core events',
-    'get core services',
   ],
   'pod-garbage-collector': ['delete,list,watch core pods', 'get,list,watch core nodes', 'patch core pods/status'],
+  podcertificaterequestcleaner: ['delete,get,list,watch certificates.k8s.io podcertificaterequests'],
   'pv-protection-controller': ['get,list,update,watch core persistentvolumes'],
-  'pvc-protection-controller': ['get,list,update,watch core persistentvolumeclaims', 'get,list,watch core pods'],
+  'pvc-protection-controller': [
+    'get,list,update,watch core persistentvolumeclaims',
+    'get,list,watch core pods',
+    'update core persistentvolumeclaims/status',
+  ],
   'replicaset-controller': [
     'get,list,update,watch apps,extensions replicasets',
     'update apps,extensions replicasets/status',
@@ -367,10 +408,30 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'update core replicationcontrollers/finalizers',
     'create,delete,list,patch,watch core pods',
   ],
+  'resource-claim-controller': [
+    'get,list,watch core pods',
+    'update core pods/finalizers',
+    'create,delete,get,list,watch resource.k8s.io resourceclaims',
+    'patch,update resource.k8s.io resourceclaims,resourceclaims/status',
+    'patch,update core pods/status',
+    'patch,update resource.k8s.io resourceclaims/binding',
+  ],
   'resourcequota-controller': ['list,watch * *', 'update core resourcequotas/status'],
   'root-ca-cert-publisher': ['create,update core configmaps'],
   'route-controller': ['list,watch core nodes', 'patch core nodes/status'],
+  'selinux-warning-controller': [
+    'get,list,watch core persistentvolumes',
+    'get,list,watch core persistentvolumeclaims',
+    'get,list,watch core pods',
+    'get,list,watch storage.k8s.io csidrivers',
+  ],
   'service-account-controller': ['create core serviceaccounts'],
+  'service-cidrs-controller': [
+    'get,list,patch,update,watch networking.k8s.io servicecidrs',
+    'patch,update networking.k8s.io servicecidrs/finalizers',
+    'patch,update networking.k8s.io servicecidrs/status',
+    'get,list,watch networking.k8s.io ipaddresses',
+  ],
   'service-controller': ['get,list,watch core services', 'patch,update core services/status', 'list,watch core nodes'],
   'statefulset-controller': [
     'list,watch core pods',
@@ -384,11 +445,22 @@ export const controllerRules: Readonly<Record<string, readonly string[]>> = {
     'delete,update core persistentvolumeclaims',
     'update core pods/finalizers',
   ],
+  'storage-version-migrator-controller': [
+    'list,patch * *',
+    'get apiextensions.k8s.io customresourcedefinitions',
+    'patch apiextensions.k8s.io customresourcedefinitions/status',
+    'update storagemigration.k8s.io storageversionmigrations/status',
+  ],
   'ttl-after-finished-controller': ['delete,get,list,watch batch jobs'],
   'ttl-controller': ['list,patch,update,watch core nodes'],
   'validatingadmissionpolicy-status-controller': [
     'get,list,watch admissionregistration.k8s.io validatingadmissionpolicies',
     'get,patch,update admissionregistration.k8s.io validatingadmissionpolicies/status',
+  ],
+  'volumeattributesclass-protection-controller': [
+    'get,list,watch core persistentvolumeclaims',
+    'get,list,watch core persistentvolumes',
+    'get,list,update,watch storage.k8s.io volumeattributesclasses',
   ],
 }
 
@@ -398,6 +470,8 @@ export const withoutEvents: readonly string[] = [
   'legacy-service-account-token-cleaner',
   'namespace-controller',
   'pod-garbage-collector',
+  'podcertificaterequestcleaner',
+  'storage-version-migrator-controller',
 ]
 
 /** By namespace, then by name. */
@@ -419,8 +493,6 @@ export const roles: Readonly<Record<string, Readonly<Record<string, RoleFacts>>>
     },
     'system::leader-locking-kube-controller-manager': {
       rules: [
-        'watch core configmaps',
-        'get,update core configmaps kube-controller-manager',
         'create,get,list,update,watch coordination.k8s.io leases',
         'create,get,list,update,watch coordination.k8s.io leasecandidates',
       ],
@@ -432,8 +504,6 @@ export const roles: Readonly<Record<string, Readonly<Record<string, RoleFacts>>>
     },
     'system::leader-locking-kube-scheduler': {
       rules: [
-        'watch core configmaps',
-        'get,update core configmaps kube-scheduler',
         'create,get,list,update,watch coordination.k8s.io leases',
         'create,get,list,update,watch coordination.k8s.io leasecandidates',
       ],

@@ -12,6 +12,13 @@ const withdrawn: Readonly<Record<string, readonly string[]>> = {
   ],
   'system:controller:endpointslice-controller': ['create discovery.k8s.io endpointslices/restricted'],
   'system:controller:endpointslicemirroring-controller': ['create discovery.k8s.io endpointslices/restricted'],
+  'system:controller:expand-controller': ['get core services'],
+  'system:controller:persistent-volume-binder': ['get core services'],
+  'system::leader-locking-kube-controller-manager': [
+    'watch core configmaps',
+    'get,update core configmaps kube-controller-manager',
+  ],
+  'system::leader-locking-kube-scheduler': ['watch core configmaps', 'get,update core configmaps kube-scheduler'],
 }
 
 export const withdrawnRules = (role: string): readonly PolicyRule[] => (withdrawn[role] ?? []).map(ruleOf)

@@ -10,6 +10,7 @@ import type {
   ComponentStatus,
   ConfigMap,
   CoreEvent,
+  CustomResourceDefinition,
   FlowSchema,
   PodCertificateRequest,
   PriorityLevelConfiguration,
@@ -19,6 +20,7 @@ import type {
   ValidatingAdmissionPolicyBinding,
 } from '#kit/api/objects.ts'
 import { addQuantities, formatQuantity, parseQuantity } from '#kit/api/quantity.ts'
+import { isTrue } from '../kinds/conditions.ts'
 import { eventToStorage } from '../kinds/event.ts'
 import {
   age,
@@ -33,6 +35,7 @@ import {
   type Printer,
   printerAfter,
   printerOf,
+  selectorText,
   UNSET,
   wideColumn,
 } from './columns.ts'
@@ -66,6 +69,43 @@ function subjectColumn(name: string, description: string, wanted: string): Fille
 }
 
 const webhookPrinter = namedPrinter(column('Webhooks', 'The number of webhooks.', 'webhooks.length', 0, 'integer'))
+
+const policyPrinter = (rules: 'Mutations' | 'Validations') =>
+  namedPrinter<ValidatingAdmissionPolicy>(
+    column(rules, 'The number of rules.', `spec.${rules.toLowerCase()}.length`, 0, 'integer'),
+    column('ParamKind', 'The kind of its parameters.', ({ spec }) =>
+      spec?.paramKind ? `${spec.paramKind.apiVersion}/${spec.paramKind.kind}` : UNSET,
+    ),
+  )
+
+const policyBindingPrinter = namedPrinter<ValidatingAdmissionPolicyBinding>(
+  column('PolicyName', 'The bound policy.', 'spec.policyName'),
+  column('ParamRef', 'Its parameters.', ({ spec }) => {
+    const { name, namespace, selector } = spec?.paramRef ?? {}
+    if (name) return `${namespace || '*'}/${name}`
+    return selector ? selectorText(selector) : UNSET
+  }),
+)
+
+const definitionPrinter = printerOf<CustomResourceDefinition>(
+  nameColumn,
+  column('Scope', 'Cluster or Namespaced.', 'spec.scope'),
+  column('Versions', 'The versions that are served.', ({ spec }) =>
+    (spec?.versions ?? [])
+      .filter(({ served }) => served)
+      .map(({ name, storage }) => (storage ? `${name}(storage)` : name))
+      .sort()
+      .join(','),
+  ),
+  column('Created At', 'When the object was created.', 'metadata.creationTimestamp', null, 'date'),
+  wideColumn('Group', 'The API group of the kind.', 'spec.group'),
+  wideColumn('Kind', 'The name of the kind.', 'spec.names.kind'),
+  wideColumn('ShortNames', 'Its short names for kubectl.', ({ spec }) => spec?.names?.shortNames?.join(',')),
+  {
+    ...wideColumn('Established', 'Whether the kind is served.', (definition) => isTrue(definition, 'Established')),
+    type: 'boolean',
+  },
+)
 
 function signingStatus({ status }: CertificateSigningRequest): string {
   const has = (wanted: string) => status?.conditions?.some(({ type }) => type === wanted) ?? false
@@ -156,9 +196,7 @@ export const clusterPrinters: Readonly<Record<string, Printer<never>>> = {
   ),
   'v1/Event': coreEventPrinter,
   'v1/Namespace': namedPrinter(column('Status', 'Active, or Terminating during deletion.', 'status.phase')),
-  'v1/ResourceQuota': printerOf<ResourceQuota>(
-    nameColumn,
-    ageColumn,
+  'v1/ResourceQuota': namedPrinter<ResourceQuota>(
     column('Request', 'Used and allowed amounts of requests.', (quota) =>
       quotaText(quota, (name) => !name.startsWith('limits.')),
     ),
@@ -170,26 +208,14 @@ export const clusterPrinters: Readonly<Record<string, Printer<never>>> = {
     column('Type', 'What the secret is for.', 'type'),
     column('Data', 'How many entries there are.', ({ data }) => sizeOf(data)),
   ),
-  'v1/ServiceAccount': namedPrinter(
-    column('Secrets', 'The number of secrets for pods of this account.', 'secrets.length', 0),
-  ),
+  'v1/ServiceAccount': namedPrinter(),
+  'admissionregistration.k8s.io/v1/MutatingAdmissionPolicy': policyPrinter('Mutations'),
+  'admissionregistration.k8s.io/v1/MutatingAdmissionPolicyBinding': policyBindingPrinter,
   'admissionregistration.k8s.io/v1/MutatingWebhookConfiguration': webhookPrinter,
-  'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy': namedPrinter<ValidatingAdmissionPolicy>(
-    column('Validations', 'The number of rules.', 'spec.validations.length', 0, 'integer'),
-    column('ParamKind', 'The kind of its parameters.', ({ spec }) =>
-      spec?.paramKind ? `${spec.paramKind.apiVersion}/${spec.paramKind.kind}` : UNSET,
-    ),
-  ),
-  'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicyBinding': namedPrinter<ValidatingAdmissionPolicyBinding>(
-    column('PolicyName', 'The bound policy.', 'spec.policyName'),
-    column(
-      'ParamRef',
-      'Its parameters.',
-      ({ spec }) => [spec?.paramRef?.namespace, spec?.paramRef?.name].filter(Boolean).join('/'),
-      UNSET,
-    ),
-  ),
+  'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy': policyPrinter('Validations'),
+  'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicyBinding': policyBindingPrinter,
   'admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration': webhookPrinter,
+  'apiextensions.k8s.io/v1/CustomResourceDefinition': definitionPrinter,
   'apiregistration.k8s.io/v1/APIService': namedPrinter<ApiService>(
     column('Service', 'The Service of the extension server, or Local.', ({ spec }) =>
       spec?.service ? `${spec.service.namespace}/${spec.service.name}` : 'Local',

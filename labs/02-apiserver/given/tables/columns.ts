@@ -29,8 +29,8 @@ export interface RowCondition {
 /** Objects may lack fields that their type calls required: old ones, or ones whose validation is lax. */
 export interface Printer<T = ApiObject> {
   readonly columns: readonly Column[]
-  /** One cell per column. */
-  cells(object: T, nowMs: number): readonly Cell[]
+  /** One cell per column. `list` has all objects of the table, unless a single object was asked for. */
+  cells(object: T, nowMs: number, list?: readonly T[]): readonly Cell[]
   conditions?(object: T): readonly RowCondition[] | undefined
 }
 
@@ -39,13 +39,13 @@ type CellOf<T> = string | ((object: T, nowMs: number) => Cell | undefined)
 
 /** A column, with the function that fills it. */
 export interface FilledColumn<T> extends Column {
-  cell(object: T, nowMs: number): Cell
+  cell(object: T, nowMs: number, list?: readonly T[]): Cell
 }
 
 export function printerOf<T>(...filled: readonly FilledColumn<T>[]): Printer<T> {
   return {
     columns: filled.map(({ cell: _, ...column }) => column),
-    cells: (object, nowMs) => filled.map(({ cell }) => cell(object, nowMs)),
+    cells: (object, nowMs, list) => filled.map(({ cell }) => cell(object, nowMs, list)),
   }
 }
 

@@ -67,12 +67,20 @@ export const networkPrinters: Readonly<Record<string, Printer<never>>> = {
     }),
     column('Ports', 'Its ports: 443 only with certificates.', ({ spec }) => (spec?.tls?.length ? '80, 443' : '80')),
   ),
-  'networking.k8s.io/v1/IngressClass': namedPrinter<IngressClass>(
+  'networking.k8s.io/v1/IngressClass': printerOf<IngressClass>(
+    {
+      ...nameColumn,
+      cell({ metadata }) {
+        const isDefault = metadata?.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true'
+        return `${metadata?.name ?? ''}${isDefault ? ' (default)' : ''}`
+      },
+    },
     column('Controller', 'The controller for ingresses of this class.', 'spec.controller'),
     column('Parameters', 'An object with parameters of the class.', ({ spec }) => {
       const { kind, apiGroup, name } = spec?.parameters ?? {}
       return kind ? `${[kind, apiGroup].filter(Boolean).join('.')}/${name}` : NONE
     }),
+    ageColumn,
   ),
   'networking.k8s.io/v1/NetworkPolicy': namedPrinter<NetworkPolicy>(
     column('Pod-Selector', 'The labels of the selected pods.', ({ spec }) => selectorText(spec?.podSelector)),

@@ -113,10 +113,12 @@ function addContainers(summary: PodSummary, pod: Pod, sidecars: ReadonlySet<stri
       summary.ready++
     }
   }
-  // One container has finished and another one is running, so "Completed" would be misleading.
-  if (summary.status === 'Completed' && hasRunning) {
-    summary.status = isTrue(pod, 'Ready') ? 'Running' : 'NotReady'
-  }
+  if (summary.status !== 'Completed') return
+  // "Completed" would be misleading if another container is running, or has failed.
+  const failed = pod.status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
+  if (hasRunning && isTrue(pod, 'Ready')) summary.status = 'Running'
+  else if (failed) summary.status = terminationText(failed)
+  else if (hasRunning) summary.status = 'NotReady'
 }
 
 function addRestarts(summary: PodSummary, container: ContainerStatus): void {
@@ -159,7 +161,10 @@ export const nodePrinter = printerOf<Node>(
   wideColumn('Internal-IP', 'The address within the cluster.', (node) => addressOf(node, 'InternalIP')),
   wideColumn('External-IP', 'The address outside the cluster.', (node) => addressOf(node, 'ExternalIP')),
   wideColumn('OS-Image', 'The operating system.', 'status.nodeInfo.osImage', '<unknown>'),
-  wideColumn('Kernel-Version', 'The kernel.', 'status.nodeInfo.kernelVersion', '<unknown>'),
+  wideColumn('Kernel-Version', 'The kernel and its architecture.', ({ status }) => {
+    const kernel = status?.nodeInfo?.kernelVersion || '<unknown>'
+    return status?.nodeInfo?.architecture ? `${kernel} (${status.nodeInfo.architecture})` : kernel
+  }),
   wideColumn(
     'Container-Runtime',
     'The container runtime and its version.',

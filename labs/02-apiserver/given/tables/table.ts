@@ -51,7 +51,7 @@ type ObjectOrList = ApiObject & { items?: readonly ApiObject[] }
  */
 export function tableOf(answer: ObjectOrList, apiVersion: string, kind: string, options: TableOptions): Table {
   const printer = (options.printer ?? printerFor(apiVersion, kind)) as Printer<object>
-  const rows = (answer.items ?? [answer]).map((item) => tableRowOf(item, printer, options))
+  const rows = (answer.items ?? [answer]).map((item) => tableRowOf(item, answer.items, printer, options))
   return {
     kind: 'Table',
     apiVersion: `meta.k8s.io/${options.tableVersion}`,
@@ -63,11 +63,16 @@ export function tableOf(answer: ObjectOrList, apiVersion: string, kind: string, 
 
 function tableRowOf(
   item: ApiObject,
+  list: readonly ApiObject[] | undefined,
   printer: Printer<object>,
   { nowMs, includeObject, tableVersion }: TableOptions,
 ): TableRow {
   const objects = { None: null, Object: item, Metadata: partialObjectMetadata(item, tableVersion) }
-  return { cells: printer.cells(item, nowMs), conditions: printer.conditions?.(item), object: objects[includeObject] }
+  return {
+    cells: printer.cells(item, nowMs, list),
+    conditions: printer.conditions?.(item),
+    object: objects[includeObject],
+  }
 }
 
 /** The object with everything but its metadata left out. */

@@ -3,7 +3,15 @@
  *
  * Source: kubernetes `pkg/printers/internalversion/printers.go`.
  */
-import type { CSIDriver, PersistentVolume, PersistentVolumeClaim, StorageClass } from '#kit/api/objects.ts'
+import type {
+  ApiObject,
+  CSIDriver,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+  Stored,
+} from '#kit/api/objects.ts'
+import { newestDefault } from '../admission/plugins/storage.ts'
 import {
   ageColumn,
   column,
@@ -22,6 +30,14 @@ const DEFAULT_CLASS = [
   'storageclass.kubernetes.io/is-default-class',
   'storageclass.beta.kubernetes.io/is-default-class',
 ]
+
+const defaultClasses = new WeakMap<readonly StorageClass[], string | undefined>()
+
+/** If several classes are marked as the default, new claims get the newest one. */
+function defaultClassIn(list: readonly StorageClass[]): string | undefined {
+  if (!defaultClasses.has(list)) defaultClasses.set(list, newestDefault(list as Stored<ApiObject>[], ...DEFAULT_CLASS))
+  return defaultClasses.get(list)
+}
 
 const shortModes: Readonly<Record<string, string>> = {
   ReadWriteOnce: 'RWO',
@@ -90,8 +106,8 @@ export const volumePrinters: Readonly<Record<string, Printer<never>>> = {
   'storage.k8s.io/v1/StorageClass': printerOf<StorageClass>(
     {
       ...nameColumn,
-      cell({ metadata }) {
-        const isDefault = DEFAULT_CLASS.some((annotation) => metadata?.annotations?.[annotation] === 'true')
+      cell({ metadata }, _nowMs, list) {
+        const isDefault = list !== undefined && metadata?.name === defaultClassIn(list)
         return `${metadata?.name ?? ''}${isDefault ? ' (default)' : ''}`
       },
     },

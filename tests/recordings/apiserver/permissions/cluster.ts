@@ -1,15 +1,18 @@
 /**
- * Our API server with the objects and users that upstream had when its answers were recorded.
+ * An API server with the objects and users that the recorded requests need. It is ours in the tests, and upstream's for
+ * the recorder.
  *
  * `root` is the administrator, `node` and `new-node` are kubelets, and `anonymous` has no credentials. Every other user
  * is a service account of the namespace guard-a, with the binding guard-of-NAME.
  */
+import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { type IncomingMessage, request } from 'node:http'
+import { request as httpRequest, type IncomingMessage } from 'node:http'
+import { request as httpsRequest } from 'node:https'
 import { basename, dirname } from 'node:path/posix'
 import { text as readText } from 'node:stream/consumers'
-import { expect } from 'vitest'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import type { Connection } from '#kit/client/kubeconfig.ts'
 import { eventually } from '#testing/eventually.ts'
 import { startServer } from '#tests/apiserver/testing/start-server.ts'
 import { recordedLines } from '../../files.ts'
@@ -31,13 +34,16 @@ export interface TextResponse {
   readonly text: string
 }
 
-export interface RecordedCluster {
+export interface PreparedCluster {
   send(request: UserRequest): Promise<TextResponse>
   read(path: string): Promise<Stored<ApiObject> | undefined>
   /** Resolves when the watch cache, which the authorizers read, has the newest version of an object. */
   cached(path: string): Promise<void>
   /** Makes an object what it was at the start. If it did not exist then, it is deleted. */
   restore(path: string): Promise<void>
+}
+
+export interface RecordedCluster extends PreparedCluster {
   stop(): Promise<void>
 }
 
@@ -45,9 +51,14 @@ const ADMIN: Headers = { Authorization: 'Bearer admin' }
 const ACCOUNTS = '/api/v1/namespaces/guard-a/serviceaccounts/'
 
 export async function startRecordedCluster(): Promise<RecordedCluster> {
+  const { url, stop } = await startServer()
+  return { ...(await prepareCluster({ server: url })), stop }
+}
+
+/** The server must take the token "admin" as that of an administrator. */
+export async function prepareCluster(connection: Connection): Promise<PreparedCluster> {
   const lines = recordedLines<{ path: string; object: ApiObject }>('permission-objects.jsonl')
   const objects = new Map(lines.map(({ path, object }) => [path, object]))
-  const { port, stop } = await startServer()
   const users = new Map<string, Headers>([
     ['root', ADMIN],
     ['anonymous', {}],
@@ -56,13 +67,13 @@ export async function startRecordedCluster(): Promise<RecordedCluster> {
   ])
 
   const send = (sent: UserRequest): Promise<TextResponse> =>
-    sendTo(port, { ...sent, headers: { ...users.get(sent.user), ...sent.headers } })
+    sendTo(connection, { ...sent, headers: { ...users.get(sent.user), ...sent.headers } })
   const asRoot = (method: string, path: string, body?: unknown): Promise<TextResponse> =>
     send({ user: 'root', method, path, body })
 
   async function read(path: string): Promise<Stored<ApiObject> | undefined> {
     const { status, text } = await asRoot('GET', path)
-    expect([200, 404], text).toContain(status)
+    assert(status === 200 || status === 404, text)
     return status === 200 ? JSON.parse(text) : undefined
   }
 
@@ -73,13 +84,16 @@ export async function startRecordedCluster(): Promise<RecordedCluster> {
         `${dirname(path)}?resourceVersion=0&fieldSelector=metadata.name=${basename(path)}`,
       )
       const [inCache]: Stored<ApiObject>[] = JSON.parse(list.text).items
-      expect(inCache?.metadata.resourceVersion).toBe((await read(path))?.metadata.resourceVersion)
+      assert.equal(inCache?.metadata.resourceVersion, (await read(path))?.metadata.resourceVersion)
     })
   }
 
   async function create(path: string, object: ApiObject): Promise<void> {
     // A custom kind is served a moment after its definition.
-    await eventually(async () => expect(await asRoot('POST', dirname(path), object)).toMatchObject({ status: 201 }))
+    await eventually(async () => {
+      const { status, text } = await asRoot('POST', dirname(path), object)
+      assert.equal(status, 201, text)
+    })
     if (object.kind !== 'CertificateSigningRequest' || !object.status) return
     for (const subresource of ['approval', 'status'])
       await asRoot('PATCH', `${path}/${subresource}`, { status: object.status })
@@ -106,7 +120,7 @@ export async function startRecordedCluster(): Promise<RecordedCluster> {
     const { text } = await asRoot('POST', `${path}/token`, { spec: {} })
     users.set(path.slice(ACCOUNTS.length), { Authorization: `Bearer ${JSON.parse(text).status.token}` })
   }
-  return { send, read, cached, restore, stop }
+  return { send, read, cached, restore }
 }
 
 function kubeletOf(node: string): Headers {
@@ -114,8 +128,12 @@ function kubeletOf(node: string): Headers {
 }
 
 /** Sends the path as it is. `fetch` would resolve its `..` segments. */
-async function sendTo(port: number, { method, path, body, type, headers }: UserRequest): Promise<TextResponse> {
-  const outgoing = request({ host: '127.0.0.1', port, method, path, headers })
+async function sendTo(
+  { server, certificateAuthority }: Connection,
+  { method, path, body, type, headers }: UserRequest,
+): Promise<TextResponse> {
+  const request = server.startsWith('https:') ? httpsRequest : httpRequest
+  const outgoing = request(server, { method, path, headers, ca: certificateAuthority })
   if (body) {
     const json = JSON.stringify(body)
     outgoing.setHeader(

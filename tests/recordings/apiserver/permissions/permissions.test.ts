@@ -1,18 +1,12 @@
 /**
  * No user gets a right that Kubernetes would refuse. Requests of users with few rights were recorded from kube-apiserver
- * 1.32.3, with the authorizers Node and RBAC and with NodeRestriction. Each must have the same outcome here.
+ * with the authorizers Node and RBAC and with NodeRestriction. Each must have the same outcome here.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { recordedLines } from '../../files.ts'
 import { ACCEPTED } from './accepted.ts'
 import { type RecordedCluster, startRecordedCluster } from './cluster.ts'
-import { type ObservedRequest, type ReplayResult, replay } from './replay.ts'
-
-interface RecordedRequest extends ObservedRequest, Partial<ReplayResult> {
-  readonly id: number
-  readonly topic: string
-  readonly status: number
-}
+import { type RecordedRequest, replay } from './replay.ts'
 
 const requests = recordedLines<RecordedRequest>('permissions.jsonl')
 const topics = [...new Set(requests.map(({ topic }) => topic))]

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { valueAt } from '#apiserver/given/schemas/schemas.ts'
 import { applyMergePatch } from '#apiserver/patch/merge-patch.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
-import type { RecordedCluster, UserRequest } from './cluster.ts'
+import type { PreparedCluster, UserRequest } from './cluster.ts'
 
 export interface ReplayResult {
   readonly status: number
@@ -23,7 +23,13 @@ export interface ObservedRequest extends UserRequest {
   readonly look?: readonly string[]
 }
 
-export async function replay(cluster: RecordedCluster, request: ObservedRequest): Promise<ReplayResult> {
+export interface RecordedRequest extends ObservedRequest, Partial<ReplayResult> {
+  readonly id: number
+  readonly topic: string
+  readonly status: number
+}
+
+export async function replay(cluster: PreparedCluster, request: ObservedRequest): Promise<ReplayResult> {
   const { object: path, onto, look = [] } = request
   const before = path ? await cluster.read(path) : undefined
   let json = JSON.stringify((onto ? applyMergePatch(before, request.body) : request.body) ?? null)

@@ -36,8 +36,8 @@ export const defaultIngressClass: AdmissionPlugin = {
 }
 
 /** @param annotation "true" at a default class */
-function newestDefault(classes: readonly Stored<ApiObject>[], annotation: string): string | undefined {
-  const defaults = classes.filter(({ metadata }) => metadata.annotations?.[annotation] === 'true')
+export function newestDefault(classes: readonly Stored<ApiObject>[], ...marks: readonly string[]): string | undefined {
+  const defaults = classes.filter(({ metadata }) => marks.some((mark) => metadata.annotations?.[mark] === 'true'))
   const newestFirst = defaults.sort((one, other) =>
     other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp),
   )

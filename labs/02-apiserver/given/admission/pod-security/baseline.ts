@@ -61,12 +61,32 @@ const hostPorts: PodSecurityCheck = (pod) => {
   return finding(containers, 'hostPort', `${use} ${plural('hostPort', all.length)} ${all.join(', ')}`)
 }
 
+/** The kubelet sends these requests from the node, so another host would let a pod reach whatever the node can. */
+const probeHosts: PodSecurityCheck = (pod, minor) => {
+  const hostsOf = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container) =>
+    [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
+      .flatMap((handler) => [handler?.httpGet?.host ?? '', handler?.tcpSocket?.host ?? ''])
+      .filter(Boolean)
+  if (minor < 34) return undefined
+  const containers = distinct(containersWhere(pod, (container) => hostsOf(container).length > 0))
+  const hosts = named('probe or lifecycle host', distinct(allContainers(pod.spec).flatMap(hostsOf)))
+  return finding(containers, 'probe or lifecycle host', `${containers.length === 1 ? 'uses' : 'use'} ${hosts}`)
+}
+
 const privileged: PodSecurityCheck = (pod) => {
   const containers = containersWhere(pod, ({ securityContext }) => securityContext?.privileged === true)
   return finding(containers, 'privileged', 'must not set securityContext.privileged=true')
 }
 
-const procMount: PodSecurityCheck = (pod) => {
+/** Root in a user namespace has no power over the node, so some checks do not apply to such a pod. */
+export function hasUserNamespace({ spec }: CheckedPod, minor: number): boolean {
+  return minor >= 35 && spec.hostUsers === false
+}
+
+export const procMountUnlessIsolated: PodSecurityCheck = (pod, minor) =>
+  hasUserNamespace(pod, minor) ? undefined : procMount(pod, minor)
+
+export const procMount: PodSecurityCheck = (pod) => {
   const isWrong = (value = 'Default') => value !== 'Default'
   const containers = containersWhere(pod, ({ securityContext }) => isWrong(securityContext?.procMount))
   const values = distinct(contextsOf(pod).flatMap(({ procMount: value }) => (value && isWrong(value) ? [value] : [])))
@@ -120,6 +140,10 @@ const SAFE_SYSCTLS: ReadonlyMap<string, number> = new Map([
   ['net.ipv4.tcp_fin_timeout', 29],
   ['net.ipv4.tcp_keepalive_intvl', 29],
   ['net.ipv4.tcp_keepalive_probes', 29],
+  ['net.ipv4.tcp_rmem', 32],
+  ['net.ipv4.tcp_wmem', 32],
+  ['net.ipv4.tcp_notsent_lowat', 37],
+  ['net.ipv4.tcp_slow_start_after_idle', 37],
 ])
 
 const sysctls: PodSecurityCheck = ({ spec }, minor) => {
@@ -140,8 +164,9 @@ export const baselineChecks: readonly PodSecurityCheck[] = [
   hostNamespaces,
   hostPathVolumes,
   hostPorts,
+  probeHosts,
   privileged,
-  procMount,
+  procMountUnlessIsolated,
   seLinuxOptions,
   seccompProfile,
   sysctls,
@@ -164,7 +189,7 @@ export interface Finding {
 /**
  * Undefined if the pod passes.
  *
- * @param minor of the version of the standard: 32 for "v1.32", Infinity for "latest"
+ * @param minor of the version of the standard: 37 for "v1.37", Infinity for "latest"
  */
 export type PodSecurityCheck = (pod: CheckedPod, minor: number) => Finding | undefined
 

@@ -132,7 +132,7 @@ export type Mode = 'enforce' | 'audit' | 'warn'
 /** A level in the form of one version of Kubernetes. */
 export interface Standard {
   readonly level: Level
-  /** "latest" or "v1.32" */
+  /** "latest" or "v1.37" */
   readonly version: string
 }
 

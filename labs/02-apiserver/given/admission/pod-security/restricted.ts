@@ -1,6 +1,6 @@
 /**
  * The level `restricted`: a container must give up everything that it does not need. It adds to `baseline`, and replaces
- * three of its checks with stricter ones.
+ * four of its checks with stricter ones.
  *
  * Source: Pod Security Standards; k8s.io/pod-security-admission `policy/check_*.go`.
  */
@@ -12,10 +12,13 @@ import {
   defaultCapabilities,
   distinct,
   finding,
+  hasUserNamespace,
   hostPathVolumes,
   named,
   type PodSecurityCheck,
   plural,
+  procMount,
+  procMountUnlessIsolated,
   quoted,
   seccompProfile,
   settersOf,
@@ -56,6 +59,7 @@ const ALLOWED_VOLUMES = [
   'downwardAPI',
   'emptyDir',
   'ephemeral',
+  'image',
   'persistentVolumeClaim',
   'projected',
   'secret',
@@ -78,7 +82,8 @@ const restrictedVolumes: PodSecurityCheck = ({ spec }) => {
 }
 
 /** A container without its own value inherits the pod's. */
-const runAsNonRoot: PodSecurityCheck = (pod) => {
+const runAsNonRoot: PodSecurityCheck = (pod, minor) => {
+  if (hasUserNamespace(pod, minor)) return undefined
   const reason = 'runAsNonRoot != true'
   const setters = settersOf(pod, ({ runAsNonRoot: value }) => value === false)
   if (setters) return finding(setters, reason, 'must not set securityContext.runAsNonRoot=false')
@@ -89,7 +94,8 @@ const runAsNonRoot: PodSecurityCheck = (pod) => {
 }
 
 const runAsUser: PodSecurityCheck = (pod, minor) => {
-  const setters = minor < 23 ? undefined : settersOf(pod, ({ runAsUser: user }) => user === 0)
+  if (minor < 23 || hasUserNamespace(pod, minor)) return undefined
+  const setters = settersOf(pod, ({ runAsUser: user }) => user === 0)
   return finding(setters, 'runAsUser=0', 'must not set runAsUser=0')
 }
 
@@ -102,12 +108,13 @@ const requiredSeccompProfile: PodSecurityCheck = (pod, minor) => {
   return containers.length > 0 ? { reason: 'seccompProfile', detail } : undefined
 }
 
-const replaced = [defaultCapabilities, hostPathVolumes, seccompProfile]
+const replaced = [defaultCapabilities, hostPathVolumes, procMountUnlessIsolated, seccompProfile]
 
 export const restrictedChecks: readonly PodSecurityCheck[] = [
   ...baselineChecks.filter((check) => !replaced.includes(check)),
   allowPrivilegeEscalation,
   (pod, minor) => (minor < 22 ? defaultCapabilities : restrictedCapabilities)(pod, minor),
+  procMount,
   restrictedVolumes,
   runAsNonRoot,
   runAsUser,

@@ -72,7 +72,9 @@ function makeOptional(node: Node, parsed: ParsedExpression, optional: Set<number
   }
   if (exprKind.case === 'structExpr') {
     const { entries } = exprKind.value
-    const starts = entries.map(({ keyKind, value }) => startOf(keyKind.case === 'mapKey' ? keyKind.value : value!, parsed))
+    const starts = entries.map(({ keyKind, value }) =>
+      startOf(keyKind.case === 'mapKey' ? keyKind.value : value!, parsed),
+    )
     for (const index of optionalItems(place, starts, optional)) entries[index]!.optionalEntry = true
   }
 }

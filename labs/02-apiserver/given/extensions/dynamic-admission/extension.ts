@@ -20,7 +20,11 @@ const ofWebhooks = { validate: validateWebhooks, hasGeneration: true, allowUncon
 
 /** The configurations of webhooks, and admission policies. */
 const admissionRows: readonly KindRow[] = [
-  plainRow(resources.mutatingAdmissionPolicies, { validate: validateMutatingPolicy, hasGeneration: true, allowUnconditionalUpdate: false }),
+  plainRow(resources.mutatingAdmissionPolicies, {
+    validate: validateMutatingPolicy,
+    hasGeneration: true,
+    allowUnconditionalUpdate: false,
+  }),
   plainRow(resources.mutatingAdmissionPolicyBindings, { hasGeneration: true, allowUnconditionalUpdate: false }),
   plainRow(resources.mutatingWebhookConfigurations, ofWebhooks),
   rowWithStatus(resources.validatingAdmissionPolicies, { validate: validatePolicy, hasGeneration: true }),

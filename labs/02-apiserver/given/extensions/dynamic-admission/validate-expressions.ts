@@ -4,7 +4,12 @@
  *
  * Source: kubernetes `pkg/apis/admissionregistration/validation/validation.go`.
  */
-import type { ApiObject, MutatingAdmissionPolicy, MutatingWebhookConfiguration, ValidatingAdmissionPolicy } from '#kit/api/objects.ts'
+import type {
+  ApiObject,
+  MutatingAdmissionPolicy,
+  MutatingWebhookConfiguration,
+  ValidatingAdmissionPolicy,
+} from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { invalidValue, required } from '../../validation/field-errors.ts'
 import type { VariableTypes } from '../cel/check-types.ts'
@@ -60,7 +65,9 @@ export function validateMutatingPolicy(object: ApiObject): FieldError[] {
     ...mutations.flatMap(({ applyConfiguration, jsonPatch }, index) => {
       const [field, result] = applyConfiguration ? ['applyConfiguration', 'Object'] : ['jsonPatch', 'list']
       const patch = applyConfiguration ?? jsonPatch
-      return patch ? expressionErrors(patch.expression, `spec.mutations[${index}].${field}.expression`, types, [result]) : []
+      return patch
+        ? expressionErrors(patch.expression, `spec.mutations[${index}].${field}.expression`, types, [result])
+        : []
     }),
   ]
 }

@@ -62,7 +62,11 @@ export function failuresOf(
 }
 
 /** Each variable sees those before it. One that fails matters only to expressions that use it. */
-export function evaluatorWithVariables({ variables = [] }: Pick<Policy, 'variables'>, evaluate: Evaluate, params: Value) {
+export function evaluatorWithVariables(
+  { variables = [] }: Pick<Policy, 'variables'>,
+  evaluate: Evaluate,
+  params: Value,
+) {
   const budget = new Budget(REQUEST_BUDGET)
   const evaluateWith = (expression: string): Value => evaluate(expression, budget, { params, variables: values })
   const values: LazyMap = new LazyMap(

@@ -106,4 +106,3 @@ function refusal({ row, name }: AdmissionReview, why: string, reason = 'Invalid'
   const code = CODES[reason] ?? 422
   return new StatusError(code, reason as StatusReason, message, { ...details, causes: [{ message: why }] })
 }
-
