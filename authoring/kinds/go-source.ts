@@ -34,7 +34,7 @@ const CONSTANTS = [/^(?:const |\t)\w+ +(\w+) *= "([^"]*)"/gm, /^(?:const |\t)\w+
 /** @param importPath "k8s.io/api/core/v1" */
 export function readPackage(repository: string, importPath: string): Map<string, SourceType> {
   const folder = join(repository, 'staging/src', importPath)
-  const files = readdirSync(folder).filter((name) => /^(types|types_jsonschema|group_version)\.go$/.test(name))
+  const files = readdirSync(folder).filter((name) => /^(types|types_jsonschema|group_version|watch)\.go$/.test(name))
   const texts = files.map((name) => readFileSync(join(folder, name), 'utf8'))
   const types = new Map(texts.flatMap((text) => readTypes(text, importPath)))
   for (const form of CONSTANTS) {

@@ -113,7 +113,7 @@ it.each([
 it.each([
   [{ mutations: [] }, 'spec.mutations: Required value: mutations must contain at least one item'],
   [{ mutations: [merge('1')] }, 'must evaluate to Object but got int'],
-  [{ mutations: [patch('[JSONPatch{operation: "add"}]')] }, "undefined field 'operation'"],
+  [{ mutations: [patch('[JSONPatch{op: 1}]')] }, "expected type of field 'op' is 'string' but provided type is 'int'"],
   [{ mutations: [{ ...ONE_MORE, patchType: 'JSONPatch' }] }, 'must be specified when patchType is JSONPatch'],
   [{ mutations: [ONE_MORE], reinvocationPolicy: undefined }, 'spec.reinvocationPolicy: Required value'],
 ])('refuses the policy %j', async (policy, message) => {

@@ -106,8 +106,6 @@ function structNameOf(schemaName: string): string {
 
 /** The allowed values of a field, if they are limited. `kubectl explain` shows them as ENUM. */
 export function wordsOf(schemaName: string, field: string): readonly string[] | undefined {
-  // Upstream's documents leave them out here, where the field comes from a struct within a struct.
-  if (field === 'scope' && schemaName.endsWith('RuleWithOperations')) return undefined
   const type = goFieldsOf(schemaName).get(field)?.type ?? ''
   return Object.hasOwn(goEnums, type) ? goEnums[type] : undefined
 }

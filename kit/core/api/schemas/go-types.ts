@@ -554,6 +554,7 @@ export const goStructs: Readonly<Record<string, string>> = {
   'meta/v1.TableOptions': '* kind; includeObject 1 meta/v1.IncludeObjectPolicy',
   'meta/v1.TypeMeta': 'kind 1 string; apiVersion 2 string',
   'meta/v1.UpdateOptions': '* kind; dryRun 1 []string; fieldManager 2 string; fieldValidation 3 string',
+  'meta/v1.WatchEvent': 'type 1 string! required; object 2 raw required',
   'metrics/v1beta1.ContainerMetrics': 'name 1 string! required; usage 2 map quantity! required',
   'metrics/v1beta1.NodeMetrics': '* kind; metadata 1 meta/v1.ObjectMeta; timestamp 2 time required; window 3 duration! required; usage 4 map quantity! required',
   'metrics/v1beta1.NodeMetricsList': 'list',

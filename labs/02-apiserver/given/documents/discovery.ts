@@ -45,7 +45,7 @@ export function aggregatedDiscovery(
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
     items: groups.map(({ name, versions }) => ({
-      metadata: { name: name || undefined, creationTimestamp: null },
+      metadata: { name: name || undefined },
       versions: versions.map((entry) => ({
         version: entry.version,
         resources: unlessEmpty(entry.rows.map(discoveredResource)),
@@ -149,7 +149,13 @@ function foreignKind(resource: Resource, kind: SubresourceRow['kind']) {
 }
 
 /** Upstream still writes these down as their first clients did; what a client may conclude from the hash stays the same. */
-const STORED_IN_ANOTHER_VERSION: Readonly<Record<string, string>> = { CustomResourceDefinition: 'v1beta1' }
+const STORED_IN_ANOTHER_VERSION: Readonly<Record<string, string>> = {
+  ClusterTrustBundle: 'v1beta1',
+  CustomResourceDefinition: 'v1beta1',
+  DeviceTaintRule: 'v1beta2',
+  PodCertificateRequest: 'v1beta1',
+  StorageVersionMigration: 'v1beta1',
+}
 
 /** Changes when objects of the kind come to be stored in another version. */
 function storageVersionHash(kinds: readonly KindRow[], row: KindRow): string {

@@ -22,7 +22,7 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { forbiddenField, immutable } from '../validation/field-errors.ts'
-import { type Draft, plainRow, rowWithStatus } from './row-parts.ts'
+import { type Draft, own, plainRow, rowWithStatus } from './row-parts.ts'
 
 export const storageRows: readonly KindRow[] = [
   rowWithStatus<PersistentVolume>(resources.persistentVolumes, {
@@ -47,7 +47,11 @@ export const storageRows: readonly KindRow[] = [
     allowUnconditionalUpdate: false,
     returnsDeletedObject: true,
   }),
-  plainRow(resources.csiNodes, { allowUnconditionalUpdate: false, returnsDeletedObject: true }),
+  plainRow(resources.csiNodes, {
+    subresources: [own(resources.csiNodes, 'status')],
+    allowUnconditionalUpdate: false,
+    returnsDeletedObject: true,
+  }),
   plainRow(resources.csiStorageCapacities, { allowUnconditionalUpdate: false }),
   plainRow<StorageClass>(resources.storageClasses, {
     // Existing volumes were created with these fields, so they cannot change.

@@ -247,7 +247,7 @@ export const clusterPrinters: Readonly<Record<string, Printer<never>>> = {
     column('NodeName', 'The node whose kubelet asks.', 'spec.nodeName'),
     column('SignerName', 'The requested signer.', 'spec.signerName'),
     column('State', 'Pending, Issued, Denied or Failed.', ({ status }) => status?.conditions?.at(-1)?.type, 'Pending'),
-    wideColumn('UnverifiedUserAnnotations', "What the pod's author tells the signer.", ({ spec }) =>
+    column('UnverifiedUserAnnotations', "What the pod's author tells the signer.", ({ spec }) =>
       labelsText(spec?.unverifiedUserAnnotations),
     ),
   ),

@@ -79,10 +79,10 @@ function makeOptional(node: Node, parsed: ParsedExpression, optional: Set<number
   }
 }
 
-/** An item is optional if the sign before it has a question mark: "[" or "{" at `place`, or the comma after the last item. */
+/** An item is optional if the sign before it has a question mark: the first "[" or "{" from `place` on, or the comma after the last item. */
 function optionalItems(place: number, starts: readonly number[], optional: Set<number>): number[] {
   return starts.flatMap((start, index) => {
-    const sign = [...optional].find((one) => one < start && (index === 0 ? one === place : one > starts[index - 1]!))
+    const sign = [...optional].find((one) => one < start && (index === 0 ? one >= place : one > starts[index - 1]!))
     return sign !== undefined && optional.delete(sign) ? [index] : []
   })
 }
