@@ -78,8 +78,8 @@
   name: ignores-init-containers
   mistake: Sums only the app containers.
   file: pod-requests.ts
-  find: return addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
-  replace: return addAmounts(steady, parseAmounts(overhead))
+  find: maxAmounts(steady, initPeak)
+  replace: steady
 - step: "3.2"
   name: adds-init-containers
   hint: podRequests
@@ -97,8 +97,8 @@
   name: forgets-overhead
   mistake: Leaves out spec.overhead.
   file: pod-requests.ts
-  find: return addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
-  replace: return maxAmounts(steady, initPeak)
+  find: return addAmounts(needed, parseAmounts(overhead))
+  replace: return needed
 - step: "3.2"
   name: confirmed-counts-twice
   mistake: "A pod counts twice: once as assumed and once as confirmed."
@@ -210,8 +210,8 @@
   hint: fitsResources
   mistake: Returns only one reason.
   file: filters/resources.ts
-  find: "return reasons.length === 0 ? FITS : unschedulable(...reasons)"
-  replace: "return reasons[0] === undefined ? FITS : unschedulable(reasons[0])"
+  find: if (reasons.length === 0) return FITS
+  replace: "if (reasons.length === 0) return FITS\n  reasons.length = 1"
 - step: "3.3"
   name: ports-ignore-protocol
   mistake: Treats 53/TCP and 53/UDP as the same port.
@@ -582,7 +582,7 @@
   name: overhead-only-beside-the-app
   mistake: Adds the overhead to the app containers, but not to the init containers.
   file: pod-requests.ts
-  find: addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
+  find: addAmounts(needed, parseAmounts(overhead))
   replace: maxAmounts(addAmounts(steady, parseAmounts(overhead)), initPeak)
 - step: "3.2"
   name: failed-pods-keep-their-resources
@@ -892,10 +892,8 @@
   hint: toleratesTaints
   mistake: A pod that tolerates one of several taints fits.
   file: filters/taints.ts
-  find: "  const taint = forbidding.find((candidate) => !tolerates(pod, candidate))"
-  replace: |2-
-      if (forbidding.some((each) => tolerates(pod, each))) return FITS
-      const taint = forbidding[0] // the reason for the refusal, if any
+  find: const isLetIn = forbidding.every((taint) => tolerates(pod, taint))
+  replace: const isLetIn = forbidding.length === 0 || forbidding.some((each) => tolerates(pod, each))
 - step: "3.4"
   name: any-toleration-opens-a-cordon
   mistake: A pod with any toleration may run on a cordoned node.
@@ -1587,9 +1585,9 @@
       replace: |-
         const results = new WeakMap<Pod, ResourceAmounts>()
         export const SCORING_DEFAULTS
-  find: return addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
+  find: return addAmounts(needed, parseAmounts(overhead))
   replace: |-
-    if (!results.has(pod)) results.set(pod, addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead)))
+    if (!results.has(pod)) results.set(pod, addAmounts(needed, parseAmounts(overhead)))
       return results.get(pod)!
 - step: "3.2"
   name: scoring-defaults-for-everybody

@@ -84,7 +84,7 @@ steps:
     points: 10
     hours: 4.5
     files: [pod-requests.ts, cache.ts]
-    size: { functions: 6, lines: 34 }
+    size: { functions: 6, lines: 35 }
     tests: [tests/step-2-cache.test.ts]
     hints:
       podRequests:
@@ -147,9 +147,9 @@ steps:
   - id: "3.3"
     title: Filtering by resources and host ports
     points: 10
-    hours: 2
+    hours: 2.5
     files: [filters/resources.ts, filters/ports.ts, filters/node-name.ts]
-    size: { functions: 3, lines: 12 }
+    size: { functions: 3, lines: 14 }
     order: [fitsResources, portsCollide, hasFreePorts]
     tests: [tests/step-3-filters.test.ts]
     hints:
@@ -184,10 +184,10 @@ steps:
   - id: "3.4"
     title: Taints and tolerations
     points: 5
-    hours: 1.5
+    hours: 1
     showsHarm: true
     files: [tolerations.ts, filters/taints.ts, filters/unschedulable.ts]
-    size: { functions: 2, lines: 10 }
+    size: { functions: 2, lines: 8 }
     tests: [tests/step-4-taints.test.ts]
     hints:
       tolerationCovers:
@@ -203,11 +203,11 @@ steps:
         question: >-
           Which effects keep a pod away? And must the pod tolerate one of these taints, or each of them?
         plan: >-
-          Look for the first taint that is a rule, and that the pod does not tolerate. No eviction removes a taint.
+          Look for a taint that is a rule, and that the pod does not tolerate. No eviction removes a taint.
         recipe: >-
-          Of `node.node.spec?.taints ?? []`, keep those with the effect `NoSchedule` or `NoExecute`, and `find` the
-          first one for which `tolerates(pod, taint)` is false. Without one, return `FITS`. Otherwise, return
-          `unschedulableAndUnresolvable(reason)`, with `taint.value ?? ''` in the reason.
+          Of `node.node.spec?.taints ?? []`, keep those with the effect `NoSchedule` or `NoExecute`. If
+          `tolerates(pod, taint)` is true for `every` one of them, return `FITS`. Otherwise, return
+          `unschedulableAndUnresolvable(reason)`.
   - id: "3.5"
     title: Node selector and node affinity
     points: 10

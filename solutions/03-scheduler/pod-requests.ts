@@ -1,7 +1,8 @@
 /**
  * How much of a node's resources a pod reserves: its *requests*. That is neither what it uses nor its limits.
  *
- * Source: kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go` (PodRequests), KEP-753 (sidecar containers).
+ * Source: kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go` (PodRequests), KEP-753 (sidecar containers),
+ * KEP-2837 (pod-level resources).
  */
 import type { Container, Pod } from '#kit/api/objects.ts'
 import type { ResourceAmounts } from '#kit/contracts/scheduling.ts'
@@ -24,6 +25,9 @@ export const SCORING_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 
  * Example: an init container with 2 CPUs, then a sidecar with 1, and an app container with 500m. The pod needs 2 CPUs.
  * With the sidecar first, it needs 3.
  *
+ * Optional, and not tested: a pod can also have requests of its own, in `spec.resources.requests`. For each resource
+ * that they name, they replace what the containers need.
+ *
  * @param defaults the amount that a container gets for each resource for which it has no request. A request of 0 does
  *   not get the default.
  *
@@ -31,7 +35,7 @@ export const SCORING_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 
  */
 export function podRequests(pod: Pod, defaults: ResourceAmounts = {}): ResourceAmounts {
   const requestsOf = (container: Container) => ({ ...defaults, ...parseAmounts(container.resources?.requests) })
-  const { containers = [], initContainers = [], overhead } = pod.spec ?? {}
+  const { containers = [], initContainers = [], resources, overhead } = pod.spec ?? {}
 
   // The sum can be highest while one init container runs beside the sidecars before it, or when the app runs.
   let sidecars: ResourceAmounts = {}
@@ -43,7 +47,8 @@ export function podRequests(pod: Pod, defaults: ResourceAmounts = {}): ResourceA
     initPeak = maxAmounts(initPeak, running)
   }
   const steady = containers.map(requestsOf).reduce(addAmounts, sidecars)
-  return addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
+  const needed = { ...maxAmounts(steady, initPeak), ...parseAmounts(resources?.requests) }
+  return addAmounts(needed, parseAmounts(overhead))
 }
 
 /** An init container that keeps running beside the app containers. */

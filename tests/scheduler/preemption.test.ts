@@ -62,7 +62,9 @@ it('a pod with a lower priority is evicted, and gets an Event', async () => {
   })
   const waiting = await until('important', (one) => one.status?.nominatedNodeName !== undefined)
   expect(waiting.status?.nominatedNodeName).toBe('n1')
-  expect(messageOf(waiting)).toBe('0/1 nodes are available: 1 Insufficient cpu.')
+  expect(messageOf(waiting)).toBe(
+    '0/1 nodes are available: 1 Insufficient cpu. preemption: found a potential placement for pod on node n1, preempting 1 victims',
+  )
 })
 
 it('the free resources are kept for the pod with the higher priority', async () => {

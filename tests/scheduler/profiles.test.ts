@@ -36,7 +36,7 @@ const refusalOf = ({ status }: Pod) => status?.conditions?.[0]?.message
 
 it('a pod gets the filters, preemption and events of its profile; other pods are left alone', async () => {
   await schedule('stranger', { schedulerName: 'another-scheduler' })
-  expect(refusalOf(await schedule('careful', {}))).toContain('untolerated taint {dedicated: db}. preemption: ')
+  expect(refusalOf(await schedule('careful', {}))).toMatch(/untolerated taint.*\. preemption: /)
   expect(await schedule('careless', { schedulerName: 'careless' })).toHaveProperty('spec.nodeName', 'n1')
   expect(refusalOf(await schedule('large', { schedulerName: 'careless' }, '8'))).toBe(
     '0/1 nodes are available: 1 Insufficient cpu.',
@@ -52,4 +52,12 @@ it('a pod gets the filters, preemption and events of its profile; other pods are
     'large: careless',
   ])
   expect(cluster.get(resources.pods, 'stranger')).not.toHaveProperty('spec.nodeName')
+})
+
+it('a pod that claims devices waits, and its condition names the field and the generation', async () => {
+  const resourceClaims = [{ name: 'gpu', resourceClaimName: 'gpu' }]
+  const { spec, status, metadata } = await schedule('trainer', { schedulerName: 'careless', resourceClaims })
+  expect(spec?.nodeName).toBeUndefined()
+  expect(status?.conditions).toMatchObject([{ message: expect.stringContaining('spec.resourceClaims') }])
+  expect(status?.conditions?.[0]?.observedGeneration).toBe(metadata?.generation)
 })

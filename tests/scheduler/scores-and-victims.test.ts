@@ -1,9 +1,10 @@
-/** Inputs for which the tests of lab 3 accept several answers. Here, the solution keeps to that of kube-scheduler 1.32. */
+/** Inputs for which the tests of lab 3 accept several answers. Here, the solution keeps to that of kube-scheduler 1.37. */
 import { beforeEach, expect, it } from 'vitest'
 import type { Pod, PodDisruptionBudget } from '#kit/api/objects.ts'
 import { fitsResources } from '#scheduler/filters/resources.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { termSelects } from '#scheduler/pod-affinity-terms.ts'
+import { podRequests } from '#scheduler/pod-requests.ts'
 import { selectVictims } from '#scheduler/preemption.ts'
 import { leastAllocatedScore } from '#scheduler/scores/least-allocated.ts'
 import { normalizeScores } from '#scheduler/scores/normalize.ts'
@@ -25,8 +26,23 @@ it('takes an empty list of namespaces for the namespace of the owner', () => {
 })
 
 // plugins/noderesources/fit.go (Filter)
-it('calls a node unschedulable, and not unresolvable, if it is too small even when it is empty', () => {
-  expect(fitsResources({ cpu: 2000 }, nodeWith())).toMatchObject({ evictionMayHelp: true })
+it('calls a node unresolvable if it is too small even when it is empty', () => {
+  expect(fitsResources({ cpu: 2000 }, nodeWith())).toMatchObject({ evictionMayHelp: false })
+})
+
+// component-helpers/resource/helpers.go (PodRequests)
+it("lets a pod's own requests replace those of its containers, for the resources that they name", () => {
+  const containers = [{ name: 'c', resources: { requests: { cpu: '1', memory: '1Ki' } } }]
+  const spec = { containers, resources: { requests: { cpu: '500' } }, overhead: { cpu: '10m' } }
+  expect(podRequests({ spec })).toEqual({ cpu: 500_010, memory: 1024 })
+})
+
+// util/utils.go (GetHostPorts)
+it('counts the host ports of sidecars, but not those of other init containers', () => {
+  const withPort = (hostPort: number) => ({ name: `c${hostPort}`, ports: [{ containerPort: 80, hostPort }] })
+  const initContainers = [withPort(1), { ...withPort(2), restartPolicy: 'Always' }]
+  const { usedPorts } = nodeWith({ spec: { initContainers, containers: [withPort(3)] } })
+  expect(usedPorts.map(({ hostPort }) => hostPort)).toEqual([2, 3])
 })
 
 // plugins/helper/normalize_score.go, plugins/noderesources/least_allocated.go

@@ -82,6 +82,8 @@ export function ignoredByKubelet({ metadata, spec }: Pod): string[] {
 export function needOfBigScheduler({ spec }: Pod): string | undefined {
   const claimAt = spec?.volumes?.findIndex((volume) => volume.persistentVolumeClaim || volume.ephemeral) ?? -1
   if (claimAt !== -1) return `spec.volumes[${claimAt}]`
+  const [request] = setAmong(spec, ['resources', 'resourceClaims'])
+  if (request) return `spec.${request}`
   return ignoredFieldsOf(spec, 'spec').find((field) => NEEDS_BIG_SCHEDULER.test(field))
 }
 

@@ -3,6 +3,7 @@
  * returns the reason why the pod does not fit. `neighbours.ts` does the same for affinity and spread.
  */
 import { matchesNode } from '#controllers/given/daemon-set/pods.ts'
+import { lastingContainers } from '#controllers/given/pods.ts'
 import type { ContainerPort, Node, Pod, Stored, Taint, Toleration } from '#kit/api/objects.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import { addAmounts, namesAbove } from '#kit/counting/amounts.ts'
@@ -76,9 +77,8 @@ function requestsOf(pods: readonly Pod[]): Record<string, string> {
   return requests.reduce<Record<string, string>>(addAmounts, {})
 }
 
-/** As in this kit's scheduler, the host ports of sidecars do not count. */
-function hostPorts({ spec }: Pod): ContainerPort[] {
-  return spec?.containers.flatMap(({ ports }) => ports ?? []).filter(({ hostPort }) => hostPort) ?? []
+function hostPorts(pod: Pod): ContainerPort[] {
+  return lastingContainers(pod).flatMap(({ ports = [] }) => ports.filter(({ hostPort }) => hostPort))
 }
 
 function collide(one: ContainerPort, other: ContainerPort): boolean {

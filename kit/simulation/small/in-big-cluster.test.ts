@@ -68,6 +68,7 @@ it.for([
   { lab: 5, field: 'spec.securityContext', fields: 'securityContext: { runAsUser: 1000 }' },
   { lab: 5, field: 'spec.readinessGates', fields: 'readinessGates: [{ conditionType: example.com/ok }]' },
   { lab: 3, field: 'spec.volumes[0]', fields: 'volumes: [{ name: notes, persistentVolumeClaim: { claimName: a } }]' },
+  { lab: 3, field: 'spec.resources', fields: 'resources: { requests: { cpu: 500 } }' },
   {
     lab: 3,
     field: 'spec.affinity.nodeAffinity',

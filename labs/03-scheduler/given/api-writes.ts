@@ -64,10 +64,12 @@ export async function patchStatus(
 ): Promise<void> {
   const status: Record<string, unknown> = {}
   const present = pod.status?.conditions?.find(({ type }) => type === condition?.type)
-  if (condition && !(present && saysTheSame(present, condition))) {
+  const observedGeneration = pod.metadata?.generation
+  const isKnown = condition && present && saysTheSame(present, { ...condition, observedGeneration })
+  if (condition && !isKnown) {
     const since = present?.status === condition.status ? present.lastTransitionTime : undefined
     const lastTransitionTime = since ?? new Date(clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
-    status.conditions = [{ ...condition, lastTransitionTime }]
+    status.conditions = [{ ...condition, observedGeneration, lastTransitionTime }]
   }
   if (nominatedNodeName !== undefined && nominatedNodeName !== (pod.status?.nominatedNodeName ?? '')) {
     status.nominatedNodeName = nominatedNodeName || null
@@ -79,5 +81,5 @@ export async function patchStatus(
 }
 
 function saysTheSame(a: PodCondition, b: PodCondition): boolean {
-  return a.status === b.status && a.reason === b.reason && a.message === b.message
+  return (['status', 'reason', 'message', 'observedGeneration'] as const).every((field) => a[field] === b[field])
 }

@@ -39,8 +39,10 @@ export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
   return createNodeInfo(info.node, remaining)
 }
 
-export function hostPortsOf(pod: Pod): HostPort[] {
-  const ports = (pod.spec?.containers ?? []).flatMap((container) => container.ports ?? [])
+/** The host ports of the containers that run as long as the pod: the app containers and the sidecars. */
+export function hostPortsOf({ spec }: Pod): HostPort[] {
+  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? []
+  const ports = [...sidecars, ...(spec?.containers ?? [])].flatMap((container) => container.ports ?? [])
   return ports
     .filter(({ hostPort }) => hostPort !== undefined && hostPort > 0)
     .map(({ hostIP, protocol, hostPort }) => ({

@@ -25,6 +25,7 @@ import type { PartialSearch } from './partial-search.ts'
 import type { Preemptor } from './preemption/preemptor.ts'
 import { withPlugins } from './registry.ts'
 import { schedulerNameOf } from './relevance.ts'
+import { refusalOfResourceClaims } from './resource-claims.ts'
 import type { Volumes } from './volumes.ts'
 
 export interface PodSchedulerOptions extends EventHandlerOptions {
@@ -67,6 +68,8 @@ export class PodScheduler {
 
   #schedulingCycle(queued: Pod, profile: Profile): SchedulingDecision {
     const { volumes, nominations, cache, rejections, preemptor } = this.#options
+    const refusal = refusalOfResourceClaims(queued)
+    if (refusal) return refusal
     const pod = volumes.describe(queued)
     const nodes = nominations.addTo(cache.snapshot(), pod)
     // PreFilter, Filter, PreScore, Score.

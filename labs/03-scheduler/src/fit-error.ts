@@ -1,7 +1,7 @@
 /**
  * The message that says why a pod fits on no node. `kubectl describe pod` shows it, on one line:
  *
- *     0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint {dedicated: db}. preemption: 0/3 nodes are
+ *     0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s). preemption: 0/3 nodes are
  *     available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.
  *
  * Source: kube-scheduler `framework/types.go` (FitError), `framework/preemption/preemption.go`.

@@ -1,7 +1,8 @@
 /**
  * How much of a node's resources a pod reserves: its *requests*. That is neither what it uses nor its limits.
  *
- * Source: kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go` (PodRequests), KEP-753 (sidecar containers).
+ * Source: kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go` (PodRequests), KEP-753 (sidecar containers),
+ * KEP-2837 (pod-level resources).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Container, Pod } from '#kit/api/objects.ts'
@@ -23,6 +24,9 @@ export const SCORING_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 
  *
  * Example: an init container with 2 CPUs, then a sidecar with 1, and an app container with 500m. The pod needs 2 CPUs.
  * With the sidecar first, it needs 3.
+ *
+ * Optional, and not tested: a pod can also have requests of its own, in `spec.resources.requests`. For each resource
+ * that they name, they replace what the containers need.
  *
  * @param defaults the amount that a container gets for each resource for which it has no request. A request of 0 does
  *   not get the default.

@@ -4,7 +4,7 @@
  *
  * Filters are rules: a node that passes all of them is *feasible*. Scores are preferences.
  *
- * Source: kube-scheduler `pkg/scheduler/schedule_one.go` (schedulePod, prioritizeNodes, selectHost).
+ * Source: kube-scheduler `pkg/scheduler/schedule_one.go` (schedulePod, prioritizeNodes).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'

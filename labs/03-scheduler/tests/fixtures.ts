@@ -81,3 +81,11 @@ export function queued(of: Pod, given: Partial<QueuedPod> = {}): QueuedPod {
 export function reasonsOf(result: FilterResult): string {
   return result.fits ? 'fits' : result.reasons.join(', ')
 }
+
+export const UNTOLERATED = 'node(s) had untolerated taint(s)'
+
+/** A reason may also name the taint, as older versions of kube-scheduler did. This turns it into `UNTOLERATED`. */
+export function withoutNameOf<Answer>({ key, value = '' }: Taint, answer: Answer): Answer {
+  if (answer === undefined) return answer
+  return JSON.parse(JSON.stringify(answer).replaceAll(`untolerated taint {${key}: ${value}}`, 'untolerated taint(s)'))
+}

@@ -6,7 +6,7 @@
  */
 import type { Pod } from '#kit/api/objects.ts'
 import type { FilterPlugin, FilterResult, NodeInfo, ResourceAmounts } from '#kit/contracts/scheduling.ts'
-import { FITS, unschedulable } from '#scheduler/given/filters/filter-result.ts'
+import { FITS, unschedulable, unschedulableAndUnresolvable } from '#scheduler/given/filters/filter-result.ts'
 import { podRequests } from '../pod-requests.ts'
 
 export const nodeResourcesFilter: FilterPlugin = {
@@ -26,8 +26,8 @@ export const nodeResourcesFilter: FilterPlugin = {
  * make this worse.
  *
  * A rejection has every reason that applies: "Too many pods", and "Insufficient <resource>". It is `unschedulable`,
- * because evictions can make room. (If the pod would not fit even on the empty node, `unschedulableAndUnresolvable` is
- * right, too.)
+ * because evictions can make room. (If the pod requests more than the whole node has, kube-scheduler answers
+ * `unschedulableAndUnresolvable`. The tests accept both.)
  *
  * @param requests what the new pod needs (`podRequests`)
  *
@@ -43,5 +43,7 @@ export function fitsResources(requests: ResourceAmounts, node: NodeInfo): Filter
     const free = (node.allocatable[name] ?? 0) - (node.requested[name] ?? 0)
     if (amount > 0 && amount > free) reasons.push(`Insufficient ${name}`)
   }
-  return reasons.length === 0 ? FITS : unschedulable(...reasons)
+  if (reasons.length === 0) return FITS
+  const isTooBig = Object.entries(requests).some(([resource, amount]) => amount > (node.allocatable[resource] ?? 0))
+  return isTooBig ? unschedulableAndUnresolvable(...reasons) : unschedulable(...reasons)
 }

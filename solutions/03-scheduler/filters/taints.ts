@@ -15,8 +15,7 @@ export const taintTolerationFilter: FilterPlugin = {
 }
 
 /**
- * Whether the taints of the node let the pod in. If not, the reason names the first taint that keeps it away: "node(s) had
- * untolerated taint {dedicated: db}", or "{dedicated: }" without a value.
+ * Whether the taints of the node let the pod in. The reason if not: "node(s) had untolerated taint(s)".
  *
  * @lab 3.4 Filter by taints
  */
@@ -24,8 +23,6 @@ export function toleratesTaints(pod: Pod, node: NodeInfo): FilterResult {
   const forbidding = (node.node.spec?.taints ?? []).filter(
     ({ effect }) => effect === 'NoSchedule' || effect === 'NoExecute',
   )
-  const taint = forbidding.find((candidate) => !tolerates(pod, candidate))
-  return taint
-    ? unschedulableAndUnresolvable(`node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`)
-    : FITS
+  const isLetIn = forbidding.every((taint) => tolerates(pod, taint))
+  return isLetIn ? FITS : unschedulableAndUnresolvable('node(s) had untolerated taint(s)')
 }

@@ -1,5 +1,6 @@
 /**
- * Prefers nodes on which cpu and memory are used up evenly. If a node has no memory left, nobody can use its idle CPUs.
+ * Prefers nodes on which the pod makes the use of cpu and memory more even. If a node has no memory left, nobody can use
+ * its idle CPUs.
  *
  * Source: kube-scheduler `plugins/noderesources/balanced_allocation.go`.
  */
@@ -11,8 +12,16 @@ export const balancedAllocationScore: ScorePlugin = {
   name: 'NodeResourcesBalancedAllocation',
   score(pod, feasible) {
     const requests = podRequests(pod)
-    return feasible.map((node) => balancedScore(requests, node))
+    // Such a pod changes no node's balance.
+    if (!requests.cpu && !requests.memory) return undefined
+    return feasible.map((node) => improvementScore(requests, node))
   },
+}
+
+/** 75 if the pod leaves the node's balance as it is. The score goes up to 100 if it improves it, and down to 50 if not. */
+function improvementScore(requests: ResourceAmounts, node: NodeInfo): number {
+  const improvement = balancedScore(requests, node) - balancedScore({}, node)
+  return Math.floor((3 * MAX_SCORE) / 4 + improvement / 2)
 }
 
 /**

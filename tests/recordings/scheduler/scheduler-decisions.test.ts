@@ -1,36 +1,24 @@
 /**
- * Compares our decisions with those of kube-scheduler 1.32 in some hundred random situations: the same nodes are
+ * Compares our decisions with those of kube-scheduler 1.37 in some hundred random situations: the same nodes are
  * feasible, every plugin's weighted score is equal, the chosen node is among our best, and the message is the same text.
  */
 import { describe, expect, it } from 'vitest'
-import type { Node, Pod } from '#kit/api/objects.ts'
+import type { Pod } from '#kit/api/objects.ts'
 import type { NodeInfo, NodeRejection, ScoreCard } from '#kit/contracts/scheduling.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import { findCandidate } from '#scheduler/given/preemption/dry-run.ts'
 import { schedulePod } from '#scheduler/scheduling-cycle.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { recordedLines } from '../files.ts'
-
-interface Situation {
-  readonly id: string
-  readonly nodes: readonly Node[]
-  readonly existing: readonly Pod[]
-  readonly pod: Pod
-  readonly upstream: {
-    readonly node?: string
-    readonly unschedulable?: string
-    /** By node, then by plugin. Absent when fewer than two nodes were feasible. */
-    readonly weightedScores?: Scores
-  }
-}
-
-type Scores = Readonly<Record<string, Readonly<Record<string, number>>>>
+import { DECISIONS, type Scores, type Situation } from './situations.ts'
 
 /** A score of 0 and a missing score lead to the same decision. */
 const WITH_ZEROS = 'scores with zeros'
+/** Steps 3.3 and 3.4 also accept the answers of older versions, which lead to other messages. */
+const MESSAGE = 'message'
 
-describe('decisions of kube-scheduler 1.32', () => {
-  const situations = recordedLines<Situation>('kube-scheduler-decisions.jsonl')
+describe('decisions of kube-scheduler 1.37', () => {
+  const situations = recordedLines<Situation>(DECISIONS)
   const unspread = situations.filter((one) => !usesSpread(one))
   const plain = unspread.filter((one) => !usesPodAffinity(one))
 
@@ -50,8 +38,11 @@ describe('decisions of kube-scheduler 1.32', () => {
 
 function expectSameDecisions(situations: readonly Situation[]): void {
   const found = situations.flatMap(differences)
-  expect(found.filter((difference) => !difference.includes(WITH_ZEROS))).toEqual([])
-  onlyForOurSolution(3, 'that a plugin has no opinion exactly when it has none in kube-scheduler')
+  expect(found.filter((difference) => !difference.includes(WITH_ZEROS) && !difference.includes(MESSAGE))).toEqual([])
+  onlyForOurSolution(
+    3,
+    "kube-scheduler's exact message, or that a plugin has no opinion exactly when it has none there",
+  )
   expect(found).toEqual([])
 }
 
@@ -67,7 +58,8 @@ function differences({ id, nodes, existing, pod, upstream }: Situation): string[
       found.push(`${id} ${what}: ours ${JSON.stringify(ours)}, upstream's ${JSON.stringify(theirs)}`)
     }
   }
-  compare('message', message, upstream.unschedulable)
+  compare('scheduled', decision.scheduled, upstream.node !== undefined)
+  compare(MESSAGE, message, upstream.unschedulable)
   if (!decision.scheduled) return found
   const ours = decision.scores && sorted(scoresByNode(decision.scores))
   const theirs = upstream.weightedScores && sorted(upstream.weightedScores)
@@ -80,8 +72,7 @@ function differences({ id, nodes, existing, pod, upstream }: Situation): string[
 }
 
 function messageAfterPreemption(pod: Pod, nodes: readonly NodeInfo[], rejections: readonly NodeRejection[]): string {
-  const { candidate, message } = findCandidate({ pod, nodes, rejections, budgets: [], nominatedNodeName: undefined })
-  return candidate ? `${message} It would preempt pods on ${candidate.nodeName}.` : message
+  return findCandidate({ pod, nodes, rejections, budgets: [], nominatedNodeName: undefined }).message
 }
 
 function scoresByNode({ nodes, byPlugin }: ScoreCard): Scores {

@@ -60,8 +60,13 @@ export function findCandidate(request: PreemptionRequest): PreemptionResult {
     else verdicts.push(potential.has(node.name) ? whyNoCandidate(pod, node, check) : [NOT_HELPFUL])
     if (candidates.length >= enough && candidates.some(({ violations }) => violations === 0)) break
   }
-  if (candidates.length > 0) return { candidate: pickCandidate(candidates), message, isWaiting: false }
-  return { candidate: undefined, message: `${message} preemption: ${summarize(verdicts)}`, isWaiting: false }
+  const candidate = candidates.length > 0 ? pickCandidate(candidates) : undefined
+  const outcome = candidate ? placementOf(candidate) : summarize(verdicts)
+  return { candidate, message: `${message} preemption: ${outcome}`, isWaiting: false }
+}
+
+function placementOf({ nodeName, victims }: Candidate): string {
+  return `found a potential placement for pod on node ${nodeName}, preempting ${victims.length} victims`
 }
 
 /** If there are less important pods, the reasons are those for which the new pod does not fit even without them. */

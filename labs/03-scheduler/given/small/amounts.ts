@@ -13,12 +13,12 @@ export interface Amounts {
   readonly pods: number
 }
 
-/** The sum of `resources.requests` of all containers of these pods. */
+/** The sum of `resources.requests` of all containers of these pods. A pod's own request replaces those of its containers. */
 export function requestedBy(pods: readonly Pod[]): Amounts {
-  const requests = pods.flatMap(({ spec }) => spec?.containers ?? []).map(({ resources }) => resources?.requests)
+  const requestsFor = (name: string) => pods.flatMap((pod) => requestsOf(pod, name))
   return {
-    cpuMillicores: requests.reduce((sum, request) => sum + cpuMillicores(request?.cpu ?? 0), 0),
-    memoryBytes: requests.reduce((sum, request) => sum + memoryBytes(request?.memory ?? 0), 0),
+    cpuMillicores: requestsFor('cpu').reduce((sum, request) => sum + cpuMillicores(request), 0),
+    memoryBytes: requestsFor('memory').reduce((sum, request) => sum + memoryBytes(request), 0),
     pods: pods.length,
   }
 }
@@ -27,4 +27,9 @@ export function requestedBy(pods: readonly Pod[]): Amounts {
 export function allocatableOf(node: Node): Amounts {
   const { cpu = '0', memory = '0', pods = '0' } = node.status?.allocatable ?? {}
   return { cpuMillicores: cpuMillicores(cpu), memoryBytes: memoryBytes(memory), pods: Number(pods) }
+}
+
+function requestsOf({ spec }: Pod, name: string): string[] {
+  const own = spec?.resources?.requests?.[name]
+  return own ? [own] : (spec?.containers ?? []).map(({ resources }) => resources?.requests?.[name] ?? '0')
 }

@@ -26,8 +26,8 @@ export const nodeResourcesFilter: FilterPlugin = {
  * make this worse.
  *
  * A rejection has every reason that applies: "Too many pods", and "Insufficient <resource>". It is `unschedulable`,
- * because evictions can make room. (If the pod would not fit even on the empty node, `unschedulableAndUnresolvable` is
- * right, too.)
+ * because evictions can make room. (If the pod requests more than the whole node has, kube-scheduler answers
+ * `unschedulableAndUnresolvable`. The tests accept both.)
  *
  * @param requests what the new pod needs (`podRequests`)
  *

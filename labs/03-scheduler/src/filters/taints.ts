@@ -14,8 +14,7 @@ export const taintTolerationFilter: FilterPlugin = {
 }
 
 /**
- * Whether the taints of the node let the pod in. If not, the reason names the first taint that keeps it away: "node(s) had
- * untolerated taint {dedicated: db}", or "{dedicated: }" without a value.
+ * Whether the taints of the node let the pod in. The reason if not: "node(s) had untolerated taint(s)".
  *
  * @lab 3.4 Filter by taints
  */

@@ -2,7 +2,7 @@ import type { Taint, Toleration } from '#kit/api/objects.ts'
 import { toleratesTaints } from '#scheduler/filters/taints.ts'
 import type { FigureDemo } from '#testing/demo.ts'
 import { type Row, showRows } from '#testing/demo-rows.ts'
-import { nodeInfo, pod, reasonsOf } from '../fixtures.ts'
+import { nodeInfo, pod, reasonsOf, UNTOLERATED, withoutNameOf } from '../fixtures.ts'
 
 const FOR_DATABASE: Taint = { key: 'team', value: 'db', effect: 'NoSchedule' }
 const FOR_MAIL: Taint = { key: 'team', value: 'mail', effect: 'NoSchedule' }
@@ -78,7 +78,7 @@ function place(label: string, subject: string, { node, taints, tolerations, barr
   const cells = [label, taints.map(describeTaint).join(' ') || 'none', result.fits ? 'runs there' : 'stays Pending']
   if (result.fits) return { cells, damage: barrier && `${subject} lands on a node that ${node}.` }
   if (!barrier) return { cells, damage: `${subject} stays Pending, although it may use the node that ${node}.` }
-  if (reasonsOf(result).includes(`${barrier.key}: ${barrier.value ?? ''}}`)) return { cells }
+  if (withoutNameOf(barrier, reasonsOf(result)) === UNTOLERATED) return { cells }
   return {
     cells,
     damage: `${subject} waits because of ${describeTaint(barrier)}, but its event says "${reasonsOf(result)}".`,
