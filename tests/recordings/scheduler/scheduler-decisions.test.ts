@@ -16,6 +16,8 @@ import { DECISIONS, type Scores, type Situation } from './situations.ts'
 const WITH_ZEROS = 'scores with zeros'
 /** Steps 3.3 and 3.4 also accept the answers of older versions, which lead to other messages. */
 const MESSAGE = 'message'
+/** Our scheduler scores neither volumes nor devices. For pods without them, these plugins give each node 0 points. */
+const MISSING_PLUGINS = ['VolumeBinding', 'DynamicResources']
 
 describe('decisions of kube-scheduler 1.37', () => {
   const situations = recordedLines<Situation>(DECISIONS)
@@ -64,7 +66,7 @@ function differences({ id, nodes, existing, pod, upstream }: Situation): string[
   const ours = decision.scores && sorted(scoresByNode(decision.scores))
   const theirs = upstream.weightedScores && sorted(upstream.weightedScores)
   compare('scores', ours && withoutZeros(ours), theirs && withoutZeros(theirs))
-  compare(WITH_ZEROS, ours, theirs)
+  compare(WITH_ZEROS, ours, theirs && withoutMissingPlugins(theirs))
   const best = decision.scores ? bestOf(decision.scores) : [decision.nodeName]
   if (upstream.node && !best.includes(upstream.node))
     found.push(`${id} best: ours ${best}, upstream's ${upstream.node}`)
@@ -94,6 +96,10 @@ function sorted(scores: Scores) {
 
 function withoutZeros(scores: ReturnType<typeof sorted>): unknown {
   return scores.map(([node, plugins]) => [node, plugins.filter(([, score]) => score !== 0)])
+}
+
+function withoutMissingPlugins(scores: ReturnType<typeof sorted>): unknown {
+  return scores.map(([node, plugins]) => [node, plugins.filter(([name]) => !MISSING_PLUGINS.includes(name))])
 }
 
 function usesSpread({ pod }: Situation): boolean {
