@@ -1199,9 +1199,9 @@
   mistake: Replaces the next pod before the successor of the last one is available.
   file: workloads/updates.ts
   find: |-
-    if (!isAvailable) return undefined
+    member.isAvailable && !member.pod
   replace: |-
-    if (!pod) return undefined
+    !member.pod
 - step: "4.15"
   name: broken-pods-wait-in-line
   hint: daemonPodsToReplace
@@ -1466,8 +1466,8 @@
   name: updated-pods-never-leave
   mistake: Waits only for old pods that are being deleted, so two pods are missing if an updated one is deleted, too.
   file: workloads/updates.ts
-  find: "    if (pod.metadata.deletionTimestamp) return undefined\n    if (!isUpdated) return pod\n"
-  replace: "    if (!isUpdated) return pod.metadata.deletionTimestamp ? undefined : pod\n"
+  find: "!member.pod.metadata.deletionTimestamp"
+  replace: "(member.isUpdated || !member.pod.metadata.deletionTimestamp)"
 - step: "4.15"
   name: updated-daemons-never-leave
   mistake: Does not count an updated pod that is being deleted as missing.

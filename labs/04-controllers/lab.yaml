@@ -632,7 +632,7 @@ steps:
     hours: 1.5
     star: true
     files: [workloads/updates.ts]
-    size: { functions: 2, lines: 16 }
+    size: { functions: 2, lines: 15 }
     tests: [tests/step-15-updates.test.ts]
     changed:
       2.0.0: >-
@@ -651,15 +651,15 @@ steps:
           return all that are not available, and max(0, maxUnavailable - missing) of the others.
       nextToReplace:
         question: >-
-          The members come in any order. Walk from the highest ordinal down: what must be true of a pod so that you may
-          go past it?
+          The members come in any order. Which of them may be updated at all? And what must be true of the other pods
+          before you may delete one that works?
         plan: >-
-          Walk down from the highest ordinal to the partition. Wait at a pod that is being deleted, or is updated but
-          not available. The first old pod is the answer.
+          Look at the old pods from the highest ordinal down to the partition. A broken one can go at once. Otherwise,
+          the first one is the answer, but only if no pod is unavailable or being deleted.
         recipe: >-
-          For OnDelete, return undefined. first = (ordinals.start ?? 0) + (partition ?? 0). Go through the members from
-          first on, the highest ordinal first. If one is being deleted, return undefined; if it is not updated, return
-          its pod; if it is not available, return undefined.
+          For OnDelete, return undefined. first = (ordinals.start ?? 0) + (partition ?? 0). Keep the members from first
+          on that are neither updated nor being deleted, the highest ordinal first. If one of them is not available,
+          return its pod. Otherwise, return the first one's pod if every member is available and not being deleted.
   - id: "4.16"
     title: Horizontal Pod Autoscaling
     points: 10

@@ -93,6 +93,28 @@ it('needs a request in every container', () => {
   expect(actions[0]).toMatchObject({ note: { message } })
 })
 
+it("compares the usage with a pod's own request, if it has one", () => {
+  const spec = { containers: [{ name: 'main' }], resources: { requests: { cpu: '500m' } } }
+  expect(reconcileAutoscaler(worldOf(pods(2, 500, { spec }))).event?.change).toBe(2)
+})
+
+it('has a tolerance for each direction', () => {
+  const behavior = { scaleUp: { tolerance: '20m' }, scaleDown: { tolerance: '0.3', stabilizationWindowSeconds: 0 } }
+  const changeFor = (all: UsedPod[]) => reconcileAutoscaler(worldOf(all, { behavior })).event?.change ?? 0
+  // The target is 500 millicores.
+  expect([505, 530, 400, 250].map((millicores) => changeFor(pods(10, millicores)))).toEqual([0, 1, 0, -5])
+  expect(changeFor([...pods(9, 530), ...pods(1)]), 'the unmeasured pod may be idle').toBe(0)
+})
+
+it('says that minReplicas: 0 has no effect, because its metrics are not available', () => {
+  const world = worldOf(pods(2, 0))
+  const spec = { ...world.autoscaler.spec!, minReplicas: 0, metrics: [{ type: 'External' }] }
+  const { event, actions } = reconcileAutoscaler({ ...world, autoscaler: { ...world.autoscaler, spec } })
+  const message = 'metrics of the type External are not available in this cluster, so minReplicas: 0 has no effect'
+  expect(event).toBeUndefined()
+  expect(actions[0]).toMatchObject({ note: { message } })
+})
+
 it('grows when the window for growth has passed', () => {
   const world = worldOf(pods(2, 1000), GROWS_LATE)
   const { proposals = [] } = reconcileAutoscaler(world)

@@ -130,6 +130,24 @@ it('a claim stays while a pod uses it, and then its volume goes with the data', 
   expect(list('persistentVolumeClaims')).toEqual([])
 })
 
+it('a bound claim says since when no pod uses it', async () => {
+  const unused = () => get<PersistentVolumeClaim>('persistentVolumeClaims', 'data').status?.conditions?.[0]
+  await create('persistentVolumeClaims', { metadata: { name: 'data' }, spec })
+  await create('pods', podWith('user', 'data'))
+  await pass(10)
+  const whileUsed = unused()
+  expect(whileUsed).toMatchObject({ type: 'Unused', status: 'False', reason: 'PodUsingPVC' })
+
+  await remove('pods', 'user')
+  await pass(10)
+  expect(unused()).toMatchObject({ status: 'True', reason: 'NoPodsUsingPVC' })
+  expect(Date.parse(unused()!.lastTransitionTime!)).toBeGreaterThan(Date.parse(whileUsed!.lastTransitionTime!))
+
+  await create('pods', podWith('next', 'data'))
+  await pass(2)
+  expect(unused()).toMatchObject({ status: 'False' })
+})
+
 it('a claim grows if its storage class allows it, and never shrinks', async () => {
   const name = 'elastic'
   const provisioner = 'brain-and-muscle/local-folder'

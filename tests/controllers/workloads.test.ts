@@ -89,6 +89,7 @@ describe('a Job', () => {
     await pass(2)
     await patch('jobs', 'j', { spec: { suspend: true } })
     await pass(30)
+    expect(get<Job>('jobs', 'j').status).not.toHaveProperty('startTime')
     await patch('jobs', 'j', { spec: { suspend: false } })
     await pass(15)
     expect(reasons()).toEqual(['JobResumed'])
@@ -297,6 +298,25 @@ describe('a StatefulSet', () => {
     expect(deleted({}, ['True', 'True'])).toEqual(['s-1'])
     expect(deleted({}, ['True', 'False'])).toEqual([])
     expect(deleted({ podManagementPolicy: 'Parallel' }, ['True', 'False'])).toEqual(['s-1'])
+  })
+
+  it.each([
+    ['2 pods', 'OrderedReady', { maxUnavailable: 2 }, ['True', 'True', 'True'], ['s-2', 's-1']],
+    ['a percentage, rounded down', 'OrderedReady', { maxUnavailable: '90%' }, ['True', 'True', 'True'], ['s-2', 's-1']],
+    ['at least 1 pod', 'OrderedReady', { maxUnavailable: '1%' }, ['True', 'True', 'True'], ['s-2']],
+    ['none below the partition', 'Parallel', { maxUnavailable: 3, partition: 2 }, ['True', 'True', 'True'], ['s-2']],
+    ['a broken pod counts', 'Parallel', { maxUnavailable: 2 }, ['False', 'True', 'True'], ['s-0', 's-2']],
+  ])(
+    'replaces as many pods as maxUnavailable allows: %s',
+    (_, podManagementPolicy, rollingUpdate, readiness, names) => {
+      expect(deleted({ podManagementPolicy, updateStrategy: { rollingUpdate } }, readiness)).toEqual(names)
+    },
+  )
+
+  it('lets a broken lower pod use up a maxUnavailable of 1', () => {
+    onlyForOurSolution(4, 'that a StatefulSet waits for lower pods')
+    const spec = { podManagementPolicy: 'Parallel', updateStrategy: { rollingUpdate: { partition: 1 } } }
+    expect(deleted(spec, ['False', 'True'])).toEqual([])
   })
 
   it('updates no pod while a lower one is being deleted, although that one is still ready', () => {

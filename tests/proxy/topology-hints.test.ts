@@ -33,7 +33,7 @@ function endpointsIn(zone: string | undefined, pods: readonly Stored<Pod>[], tra
   }
   const config = { clusterCidr: '10.244.0.0/16' }
   const endpoints = endpointsByServicePort(slices, 'node-1')
-  const [made] = rulesPerService(ports, endpoints, config, fail, preferredEndpoints(service, slices, 'node-1', zone))
+  const [made] = rulesPerService(ports, endpoints, config, fail, preferredEndpoints(slices, 'node-1', zone))
   const chosen = made?.rules.nat?.[serviceChain('SVC', ports[0]!)]?.join('\n') ?? ''
   const all = endpoints[ports[0]!.name] ?? []
   return all.filter((endpoint) => chosen.includes(endpointChain(ports[0]!, endpoint))).map(({ ip }) => ip)

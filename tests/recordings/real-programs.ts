@@ -47,7 +47,7 @@ export interface RealApiServer extends AsyncDisposable {
 }
 
 const WAIT_LIMIT_MS = 300_000
-const CHECK_EVERY_MS = 25
+const CHECK_EVERY_MS = 50
 const SHOWN_LOG_CHARACTERS = 3_000
 
 /**

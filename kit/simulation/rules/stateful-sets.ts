@@ -1,4 +1,6 @@
 /** Rules for StatefulSets: each ordinal runs once, in order, with the template of its set. */
+import { isAvailable } from '#controllers/given/pods.ts'
+import { maxUnavailableOf } from '#controllers/given/stateful-set/max-unavailable.ts'
 import { controllerOf, type Pod, type StatefulSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
@@ -91,7 +93,7 @@ function unhealthyOrdinals(set: StatefulSet, pods: readonly Stored<Pod>[]): numb
 export const updateStrategy: WriteRule<Pod> = {
   name: 'update-strategy',
   statement:
-    'A StatefulSet replaces its pods one by one from the highest, none below its partition, and none with OnDelete',
+    'A StatefulSet replaces working pods from the highest, within maxUnavailable, none below its partition, and none with OnDelete',
   keptBy: ['04-controllers/workloads/updates.ts#nextToReplace'],
   resource: 'pods',
   appliesTo: (write) => write.controller === 'statefulset' && beginsDeletion(write) && isActive(write.before!),
@@ -105,11 +107,13 @@ export const updateStrategy: WriteRule<Pod> = {
       const { type, rollingUpdate } = set.spec?.updateStrategy ?? {}
       const isKept = type === 'OnDelete' || ordinals.indexOf(ordinalOf(pod)) < (rollingUpdate?.partition ?? 0)
       if (isKept) return `${nameOf(pod)} was replaced against the update strategy`
+      if (!isAvailable(pod, set.spec?.minReadySeconds ?? 0, write.atMs)) return undefined
       const unfinished = view
         .controlledBy<Pod>(set, 'Pod')
         .filter((other) => ordinalOf(other) > ordinalOf(pod) && ordinals.includes(ordinalOf(other)))
-        .find((other) => !isHealthy(other) || !isMadeFrom(other, set.spec?.template, evidence.history))
-      return unfinished && `${nameOf(pod)} was replaced before ${unfinished.metadata.name} was updated and ready`
+        .filter((other) => !isHealthy(other) || !isMadeFrom(other, set.spec?.template, evidence.history))
+      if (unfinished.length < maxUnavailableOf(set)) return undefined
+      return `${nameOf(pod)} was replaced before ${unfinished[0]!.metadata.name} was updated and ready`
     }),
 }
 

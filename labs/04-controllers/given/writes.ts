@@ -89,12 +89,18 @@ export function oneByOne(actions: readonly Action[]): Action[] {
  * @param status other fields to write
  */
 export function markDisrupted(
-  { metadata: { namespace, name, uid } }: Stored<Pod>,
+  { metadata: { namespace, name, uid, generation } }: Stored<Pod>,
   condition: { readonly reason: string; readonly message: string },
   nowMs: number,
   status: object = {},
 ): Action {
-  const disrupted = { type: 'DisruptionTarget', status: 'True', ...condition, lastTransitionTime: toTime(nowMs) }
+  const disrupted = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    ...condition,
+    observedGeneration: generation,
+    lastTransitionTime: toTime(nowMs),
+  }
   const patch = { metadata: { uid }, status: { ...status, conditions: [disrupted] } }
   const type = 'application/strategic-merge-patch+json'
   return { do: 'patch', resource: 'pods', subresource: 'status', namespace, name, type, patch }

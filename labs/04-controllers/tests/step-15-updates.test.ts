@@ -108,8 +108,8 @@ describe('a StatefulSet', () => {
       expect(next({}, member(0, old), member(1))).toBe('web-0')
       noteRule('An old pod is replaced whether it is available or not.')
       expect(next({}, ...rest, member(2, { ...old, ...broken }))).toBe('web-2')
-      noteRule('The state of pods with lower ordinals does not matter.')
-      expect(next({}, member(0, broken), member(1, leaving), member(2, old))).toBe('web-2')
+      noteRule('If lower pods are missing, you may wait for them, as Kubernetes does, or continue.')
+      expect(next({}, member(0, broken), member(1, leaving), member(2, old))).toBeOneOf([undefined, 'web-2'])
     },
   )
 

@@ -82,7 +82,7 @@ export class ServiceStates {
     return {
       ports: servicePortsOf(service),
       endpoints: endpointsByServicePort(slices, this.#nodeName),
-      near: preferredEndpoints(service, slices, this.#nodeName, this.#zone),
+      near: preferredEndpoints(slices, this.#nodeName, this.#zone),
     }
   }
 

@@ -3,12 +3,12 @@
  *
  * Guarantee: hints never cut off a Service. If one ready endpoint has no hint, or none is for this zone, all hints are ignored.
  *
- * With `trafficDistribution: PreferSameNode`, endpoints on the node itself come first. Upstream has hints for that,
- * too. The EndpointSlices of 1.32 have no field for them, so here the `nodeName` of an endpoint decides.
+ * With `trafficDistribution: PreferSameNode`, the endpoints also have hints for nodes. These have the same guarantee, and
+ * come before the hints for zones.
  *
- * Source: kubernetes `pkg/proxy/topology.go` (canUseTopology), KEP-2433, KEP-4444, KEP-3015.
+ * Source: kubernetes `pkg/proxy/topology.go` (topologyModeFromHints), KEP-2433, KEP-4444, KEP-3015.
  */
-import type { Endpoint, EndpointSlice, Node, Service } from '#kit/api/objects.ts'
+import type { Endpoint, EndpointSlice, Node } from '#kit/api/objects.ts'
 import type { ServicePortName } from '#kit/contracts/proxy.ts'
 import { servicePortName } from '#proxy/service-ports.ts'
 
@@ -20,20 +20,16 @@ export function zoneOf(node: Node | undefined): string | undefined {
 }
 
 export function preferredEndpoints(
-  { spec }: Service,
   slices: readonly EndpointSlice[],
   nodeName: string,
   zone: string | undefined,
 ): NearEndpoints {
-  const inZone = nearEndpoints(slices, zone)
-  if (spec?.trafficDistribution !== 'PreferSameNode') return inZone
-  return new Map([...inZone, ...readyAddresses(slices, (endpoint) => endpoint.nodeName === nodeName)])
+  return new Map([...hintedFor(slices, 'forZones', zone), ...hintedFor(slices, 'forNodes', nodeName)])
 }
 
-export function nearEndpoints(slices: readonly EndpointSlice[], zone: string | undefined): NearEndpoints {
-  if (!zone) return new Map()
-  const near = readyAddresses(slices, ({ hints }) => hints?.forZones?.some(({ name }) => name === zone) ?? false)
-  for (const key of readyAddresses(slices, ({ hints }) => !hints?.forZones?.length).keys()) near.delete(key)
+function hintedFor(slices: readonly EndpointSlice[], kind: 'forZones' | 'forNodes', place: string | undefined) {
+  const near = readyAddresses(slices, ({ hints }) => hints?.[kind]?.some(({ name }) => name === place) ?? false)
+  for (const key of readyAddresses(slices, ({ hints }) => !hints?.[kind]?.length).keys()) near.delete(key)
   return near
 }
 

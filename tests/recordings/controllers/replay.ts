@@ -9,6 +9,7 @@ import { VirtualClock } from '#simulators/virtual-clock.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { startHandler } from '#tests/apiserver/testing/handler-in-memory.ts'
 import { startStandInNodes } from '../../controllers/testing/stand-in-nodes.ts'
+import { CLUSTER_CIDR, NODE_MONITOR_PERIOD_MS, play } from './play.ts'
 import { type Group, readGroups, type Write } from './scenario-files.ts'
 
 export const groups = readGroups()
@@ -36,9 +37,12 @@ export async function replay(group: Group): Promise<void> {
   const clock = new VirtualClock(startMs)
   // In a simulated cluster, delays, roles and namespaces would cause other writes.
   const server = await startHandler(undefined, { clock, disabledAdmissionPlugins: ['TaintNodesByCondition'] })
+  // The Events about nodes and volumes are in this namespace.
+  await server.send('POST', 'v1/namespaces', { metadata: { name: 'default' } })
   const client = createMemoryClient(recorder.intercept(server.sendCall, clock))
   const starting = startControllerManager({ ...OPTIONS, ...options, client, clock, log: silentLog })
-  const nodes = startStandInNodes(createMemoryClient(server.sendCall), clock)
+  const observer = createMemoryClient(server.sendCall)
+  const nodes = startStandInNodes(observer, clock)
   /** Also waits until the controllers have reacted. */
   async function advanceTo(atMs: number): Promise<void> {
     await clock.advanceAsync(Math.max(0, startMs + atMs - clock.now()))
@@ -46,11 +50,7 @@ export async function replay(group: Group): Promise<void> {
   }
   try {
     for (const scenario of scenarios) {
-      for (const { atMs, ...request } of scenario.requests) {
-        await advanceTo(atMs)
-        await server.sendCall(request)
-      }
-      await advanceTo(scenario.endMs)
+      await play(scenario, { client: observer, send: server.sendCall, advanceTo })
       const writes = recorder.take()
       if (process.env.UPDATE) scenario.writes = writes
       expect(writes, scenario.name).toEqual(scenario.writes)
@@ -66,8 +66,8 @@ export async function replay(group: Group): Promise<void> {
 const SHOWS_A_CHOICE = /\/(deployments|daemonsets|statefulsets)\/|^DELETE .*\/endpointslices\//
 
 const OPTIONS = {
-  nodeMonitorPeriodMs: 1_000,
-  nodeRanges: { clusterCidr: '10.244.0.0/16', maskSize: 24 },
+  nodeMonitorPeriodMs: NODE_MONITOR_PERIOD_MS,
+  nodeRanges: { clusterCidr: CLUSTER_CIDR, maskSize: 24 },
   rootCertificateAuthority: 'certificate',
   signToken: () => 'a.b.c',
 }

@@ -8,7 +8,7 @@ import type { ControllerManagerOptions } from '#controllers/given/controller-man
 import type { ApiCall } from '#kit/client/rest-client.ts'
 import { listFolder } from '#kit/system/junk-files.ts'
 
-interface RecordedScenario {
+export interface RecordedScenario {
   readonly name: string
   readonly requests: readonly (ApiCall & { readonly atMs: number })[]
   readonly endMs: number

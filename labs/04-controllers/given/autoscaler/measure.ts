@@ -3,6 +3,7 @@ import { type PodUsage, proposedReplicas } from '#controllers/workloads/autoscal
 import type { MetricSpec, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { isReady, lastingContainers, podCondition } from '../pods.ts'
+import { type ProposeReplicas, utilizationOf } from './tolerance.ts'
 
 /** Upstream: `--horizontal-pod-autoscaler-cpu-initialization-period`. */
 const INITIALIZATION_MS = 300_000
@@ -38,7 +39,7 @@ interface PodValues extends PodUsage {
   readonly isStarting?: true
 }
 
-export function measure(metric: MetricSpec, load: Load, current: number): Measurement {
+export function measure(metric: MetricSpec, load: Load, current: number, proposer = proposedReplicas): Measurement {
   const { pods, usage } = load
   const { type, resource } = metric
   if (type !== 'Resource' || !resource) {
@@ -62,7 +63,7 @@ export function measure(metric: MetricSpec, load: Load, current: number): Measur
   const values = pods.map((pod) => valuesOf(pod, name, usage, load))
   // An average value can be written as a percentage, if every pod requests one unit.
   const compared = percent === undefined ? values.map((pod) => ({ ...pod, request: 1 })) : values
-  const proposed = propose(compared, percent ?? 100 * amountOf(name, target.averageValue ?? '0'), current)
+  const proposed = propose(proposer, compared, percent ?? 100 * amountOf(name, target.averageValue ?? '0'), current)
   if (proposed === undefined) {
     const reason = `unable to get metrics for resource ${name}: no metrics returned from resource metrics API`
     return { name: label, problem: `failed to get ${name} utilization: ${reason}` }
@@ -71,27 +72,33 @@ export function measure(metric: MetricSpec, load: Load, current: number): Measur
   return { name: label, proposed, status }
 }
 
-/** `proposedReplicas` calculates with the pods that it gets, which can be more or fewer than the `current` replicas. */
-function propose(pods: readonly PodValues[], targetPercent: number, current: number): number | undefined {
+/** The proposer calculates with the pods that it gets, which can be more or fewer than the `current` replicas. */
+function propose(
+  proposer: ProposeReplicas,
+  pods: readonly PodValues[],
+  targetPercent: number,
+  current: number,
+): number | undefined {
   const isGrowing = utilizationOf(pods.filter(isMeasured)) > targetPercent
   // Pods that are starting will soon take a share of a high load, but they are no reason to keep idle pods.
   const counted = pods.filter(({ isStarting }) => isGrowing || !isStarting)
-  const proposed = proposedReplicas(counted.length, counted, targetPercent)
+  const proposed = proposer(counted.length, counted, targetPercent)
   if (proposed === undefined) return undefined
-  if (proposed === counted.length && wantsNoChange(counted, targetPercent)) return current
+  if (proposed === counted.length && wantsNoChange(proposer, counted, targetPercent)) return current
   if (counted.every(isMeasured)) return proposed
   return isGrowing ? Math.max(current, proposed) : Math.min(current, proposed)
 }
 
 /** Four pods with a ratio of 0.88 give four, but only through rounding. Ten times as many pods show the difference. */
-function wantsNoChange(pods: readonly PodUsage[], targetPercent: number): boolean {
+function wantsNoChange(proposer: ProposeReplicas, pods: readonly PodUsage[], targetPercent: number): boolean {
   const many = pods.flatMap((pod) => Array<PodUsage>(10).fill(pod))
-  return proposedReplicas(many.length, many, targetPercent) === many.length
+  return proposer(many.length, many, targetPercent) === many.length
 }
 
 function placeWithoutRequest(pods: readonly Stored<Pod>[], resource: string): string | undefined {
   for (const pod of pods) {
     const requestsNothing = requestOf(pod, resource) === 0
+    if (!requestsNothing && pod.spec?.resources?.requests?.[resource]) continue
     const container = lastingContainers(pod).find(
       ({ resources }) => requestsNothing || !resources?.requests?.[resource],
     )
@@ -123,7 +130,10 @@ function isWarmingUp(pod: Stored<Pod>, { windowStartsMs, nowMs }: Load): boolean
   return !isReady(pod) && changeMs < startMs + READINESS_DELAY_MS
 }
 
+/** A pod's own request replaces those of its containers. */
 function requestOf(pod: Pod, resource: string): number {
+  const own = pod.spec?.resources?.requests?.[resource]
+  if (own) return amountOf(resource, own)
   return sum(lastingContainers(pod).map(({ resources }) => amountOf(resource, resources?.requests?.[resource] ?? '0')))
 }
 
@@ -139,11 +149,6 @@ function averages(resource: string, values: readonly PodUsage[], percent: number
     averageValue: resource === 'cpu' ? `${average}m` : String(average),
     ...(percent !== undefined && { averageUtilization: utilizationOf(measured) }),
   }
-}
-
-/** In whole percent of the requests. */
-function utilizationOf(pods: readonly PodUsage[]): number {
-  return Math.floor((totalUsage(pods) * 100) / sum(pods.map(({ request }) => request)))
 }
 
 const isMeasured = ({ usage }: PodUsage): boolean => usage !== undefined

@@ -11,6 +11,7 @@ import { toTime } from '../times.ts'
 import { event, note, writeStatus } from '../writes.ts'
 import { type Load, type Measurement, measure } from './measure.ts'
 import { behaviorOf, limitWithoutBehavior, policyLimit, type ScaleEvent } from './policies.ts'
+import { proposerOf } from './tolerance.ts'
 
 /** The subresource `scale` of the target. */
 export interface TargetScale {
@@ -41,6 +42,13 @@ const ABLE: ConditionWords = [
   "the HPA controller was able to get the target's current scale",
 ]
 
+const NOT_AT_ZERO: ConditionWords = [
+  'ScaledToZero',
+  'False',
+  'NotScaledToZero',
+  'the HPA controller did not scale the workload to zero',
+]
+
 export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision {
   const { autoscaler, scale, selectedBy = [], nowMs } = world
   if ('problem' in scale) {
@@ -51,7 +59,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   }
   const { minReplicas: min = 1, maxReplicas: max = 1, metrics = [], behavior } = autoscaler.spec ?? {}
   const current = Number((scale.object.spec as { replicas?: number } | undefined)?.replicas ?? 0)
-  if (current === 0 && min !== 0) {
+  if (current === 0) {
     const message = 'scaling is disabled since the replica count of the target is zero'
     const conditions = [ABLE, ['ScalingActive', 'False', 'ScalingDisabled', message]] as const
     return { actions: updateStatus(autoscaler, { current, desired: 0, conditions }, nowMs) }
@@ -59,7 +67,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   const isOutside = current < min || current > max
   const isAmbiguous = selectedBy.length > 1
   if (isAmbiguous && !isOutside) return withAmbiguousSelector(world, scale, current)
-  const found = isAmbiguous ? [] : metrics.map((metric) => measure(metric, world, current))
+  const found = isAmbiguous ? [] : metrics.map((metric) => measure(metric, world, current, proposerOf(autoscaler)))
   const highest = highestOf(found, current)
   if (!highest && !isOutside) return withoutMetrics(world, current, found)
 
@@ -88,7 +96,12 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
     desired: wanted,
     isRescaled,
     metrics: found.flatMap(({ status }) => status ?? []),
-    conditions: [ability(current, wanted, calm, proposed), ...activity(highest), limitation(calm, limits)],
+    conditions: [
+      ability(current, wanted, calm, proposed),
+      ...activity(highest),
+      limitation(calm, limits),
+      ...(isRescaled ? [NOT_AT_ZERO] : []),
+    ],
   }
   const reason = isOutside
     ? `Current number of replicas ${current < min ? 'below Spec.MinReplicas' : 'above Spec.MaxReplicas'}`
@@ -137,7 +150,9 @@ function withoutMetrics(
   found: readonly Measurement[],
 ): Decision {
   const invalid = found.filter((one) => one.problem)
-  const { problem = 'there are no metrics', missingRequest } = invalid[0] ?? {}
+  const { problem: cause = 'there are no metrics', missingRequest } = invalid[0] ?? {}
+  // Without pods, only a metric of the type Object or External could show that pods are needed again.
+  const problem = autoscaler.spec?.minReplicas === 0 ? `${cause}, so minReplicas: 0 has no effect` : cause
   const summary =
     `invalid metrics (${invalid.length} invalid out of ${found.length}), ` +
     `first error is: failed to get ${missingRequest} resource metric value: ${problem}`
@@ -220,7 +235,9 @@ function updateStatus(
   })
   const kept = before.filter((old) => !conditions.some(([type]) => type === old.type))
   const lastScaleTime = isRescaled ? toTime(nowMs) : autoscaler.status?.lastScaleTime
+  const { generation } = autoscaler.metadata
   const status = {
+    ...(generation && { observedGeneration: generation }),
     ...(lastScaleTime && { lastScaleTime }),
     ...(current > 0 && { currentReplicas: current }),
     desiredReplicas: desired,

@@ -31,6 +31,7 @@ import {
 import type { Deployment, DeploymentCondition, DeploymentStatus, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import type { Action, Decision, UpdateAction } from '#kit/contracts/controllers.ts'
 import { isFinished } from '../pods.ts'
+import { sumOfTerminatingReplicas } from '../replicaset/terminating.ts'
 import { deletion, writeStatus } from '../writes.ts'
 import { createReplicaSet, newReplicaSetName, updateReplicaSets } from './replica-set-writes.ts'
 
@@ -168,6 +169,7 @@ function fullStatus(rollout: Rollout, verdict: Verdict | undefined, nowMs: numbe
   return {
     ...(deployment.metadata.generation !== undefined && { observedGeneration: deployment.metadata.generation }),
     ...counts,
+    ...sumOfTerminatingReplicas(allReplicaSets(rollout)),
     conditions: withFailure(withCondition(available, 'Progressing', verdict, nowMs), rollout, nowMs),
     ...(collisionCount !== undefined && { collisionCount }),
   }

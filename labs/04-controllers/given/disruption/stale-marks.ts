@@ -8,6 +8,7 @@
 
 import { objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Decision } from '#kit/contracts/controllers.ts'
+import { definedOnly } from '#kit/defined-only.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { isActive, podCondition } from '../pods.ts'
 import { toTime } from '../times.ts'
@@ -23,7 +24,12 @@ export function reconcileMark(pod: Stored<Pod>, nowMs: number): Decision {
   if (remainingMs > 0) return { actions: [], requeueAfterMs: remainingMs }
   const lastTransitionTime = toTime(nowMs)
   const others = pod.status?.conditions?.filter((condition) => condition !== mark) ?? []
-  const takenBack = { type: MARK, status: 'False', lastTransitionTime }
+  const takenBack = definedOnly({
+    type: MARK,
+    status: 'False',
+    observedGeneration: pod.metadata.generation,
+    lastTransitionTime,
+  })
   return { actions: writeStatus('pods', pod, { ...pod.status, conditions: [...others, takenBack] }) }
 }
 

@@ -122,7 +122,7 @@ export function reconcileEndpoints({ service, pods, endpoints, triggerTime }: En
   )
   const subsets = withHostnames(endpointSubsets(service, selected), service, selected)
   const { namespace, name } = service.metadata
-  const labels = serviceLabels(service)
+  const labels = { ...serviceLabels(service), 'endpoints.kubernetes.io/managed-by': 'endpoint-controller' }
   if (endpoints && isSameJson(endpoints.subsets ?? [], subsets)) {
     if (isDeepStrictEqual(endpoints.metadata.labels ?? {}, labels)) return { actions: [] }
   }
@@ -146,20 +146,23 @@ function portGroups(service: Service, pods: readonly Stored<Pod>[], zones?: Read
     const group = groups.get(key) ?? { ports, endpoints: [] }
     groups.set(key, group)
     const endpoint = { ...podEndpoint(service, pod), ...hostnameIn(service, pod) }
-    group.endpoints.push({ ...endpoint, ...zoneOf(service, endpoint, zones) })
+    group.endpoints.push({ ...endpoint, ...topologyOf(service, endpoint, zones) })
   }
   return groups.size > 0 ? [...groups.values()] : [{ ports: [], endpoints: [] }]
 }
 
 /**
- * With any `trafficDistribution`, a hint tells every kube-proxy that this endpoint is for its own zone (KEP-4444,
- * KEP-3015).
+ * With any `trafficDistribution`, a hint tells every kube-proxy that this endpoint is for its own zone (KEP-4444). With
+ * `PreferSameNode`, another hint says that it is for its own node (KEP-3015).
  */
-function zoneOf({ spec }: Service, { nodeName, conditions }: Endpoint, zones?: ReadonlyMap<string, string>) {
+function topologyOf({ spec }: Service, { nodeName, conditions }: Endpoint, zones?: ReadonlyMap<string, string>) {
   const zone = zones?.get(nodeName ?? '')
-  if (!zone) return {}
-  const isHinted = spec?.trafficDistribution && conditions?.ready
-  return { zone, ...(isHinted && { hints: { forZones: [{ name: zone }] } }) }
+  const hints = {
+    ...(zone && { forZones: [{ name: zone }] }),
+    ...(nodeName && spec?.trafficDistribution === 'PreferSameNode' && { forNodes: [{ name: nodeName }] }),
+  }
+  const isHinted = spec?.trafficDistribution && conditions?.ready && Object.keys(hints).length > 0
+  return { ...(zone && { zone }), ...(isHinted && { hints }) }
 }
 
 /** A pod whose `subdomain` is the name of the Service has a DNS name of its own there, such as those of a StatefulSet. */

@@ -49,7 +49,8 @@ function statusOf(job: Job, progress: JobProgress, nowMs: number): JobStatus {
   const conditions = end
     ? withCondition(progress.conditions, { ...wordsOf(end), type: LAST_CONDITION[end.type] }, nowMs)
     : progress.conditions
-  const startTime = startTimeOf(job, nowMs)
+  const isSuspended = jobCondition({ status: { conditions: [...conditions] } }, 'Suspended')?.status === 'True'
+  const startTime = isSuspended && !end ? undefined : startTimeOf(job, nowMs)
   return {
     ...(conditions.length > 0 && { conditions: [...conditions] }),
     ...(startTime && { startTime }),

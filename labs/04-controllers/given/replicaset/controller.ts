@@ -17,6 +17,7 @@ import type { Informer } from '../framework/informer.ts'
 import { isActive } from '../pods.ts'
 import type { Replicator, ReplicatorResource } from './replicator.ts'
 import { failureUpdate } from './status.ts'
+import { withTerminatingReplicas } from './terminating.ts'
 
 /** One controller per resource: ReplicaSets and ReplicationControllers differ in nothing but their name. */
 export function startReplicaSetController(
@@ -42,8 +43,12 @@ export function startReplicaSetController(
       expectationsMet: expectations.met(key, nowMs),
       nowMs,
     })
+    const actions =
+      resource === 'replicaSets'
+        ? withTerminatingReplicas(decision.actions, owner, pods.byIndex('byOwner', owner.metadata.uid))
+        : decision.actions
     try {
-      await performExpecting({ expectations, executor, clock: context.clock }, key, decision.actions)
+      await performExpecting({ expectations, executor, clock: context.clock }, key, actions)
     } catch (error) {
       // The failed write has kept the status from being written, so we report the failure there.
       if (!hasReason(error, 'Conflict')) await reportFailure(owner, executor, describeError(error))

@@ -42,6 +42,8 @@ function countPods(owner: Stored<Replicator>, pods: readonly Stored<Pod>[], nowM
     fullyLabeledReplicas: count((pod) => matchesLabels(templateLabels, pod.metadata.labels)),
     readyReplicas: count(isReady),
     availableReplicas: count((pod) => isAvailable(pod, minReadySeconds, nowMs)),
+    // These pods are not among the given ones. `terminating.ts` corrects the count.
+    terminatingReplicas: owner.status?.terminatingReplicas,
     observedGeneration: owner.metadata.generation,
     conditions: withoutFailure(owner),
   })

@@ -55,8 +55,8 @@ export function createMember(
       do: 'create',
       resource: 'pods',
       object: pod,
-      onSuccess: event(set, 'Normal', 'SuccessfulCreate', `create ${what} successful`),
-      onFailure: event(set, 'Warning', 'FailedCreate', `create ${what} failed error: {error}`),
+      onSuccess: event(set, 'Normal', 'SuccessfulCreate', `Create ${what} successful`),
+      onFailure: event(set, 'Warning', 'FailedCreate', `Create ${what} failed error: {error}`),
     },
   ]
 }
@@ -69,8 +69,8 @@ export function createClaims(set: Stored<StatefulSet>, pod: Pod, claims: readonl
       do: 'create',
       resource: 'persistentVolumeClaims',
       object: claim,
-      onSuccess: event(set, 'Normal', 'SuccessfulCreate', `create ${name} ${what} success`),
-      onFailure: event(set, 'Warning', 'FailedCreate', `create ${name} for ${what} failed error: {error}`),
+      onSuccess: event(set, 'Normal', 'SuccessfulCreate', `Create ${name} ${what} success`),
+      onFailure: event(set, 'Warning', 'FailedCreate', `Create ${name} for ${what} failed error: {error}`),
     }
   })
 }
@@ -79,7 +79,7 @@ export function deleteMember(set: Stored<StatefulSet>, pod: Stored<Pod>): Action
   const what = `Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`
   return {
     ...deletion('pods', pod),
-    onSuccess: event(set, 'Normal', 'SuccessfulDelete', `delete ${what} successful`),
-    onFailure: event(set, 'Warning', 'FailedDelete', `delete ${what} failed error: {error}`),
+    onSuccess: event(set, 'Normal', 'SuccessfulDelete', `Delete ${what} successful`),
+    onFailure: event(set, 'Warning', 'FailedDelete', `Delete ${what} failed error: {error}`),
   }
 }

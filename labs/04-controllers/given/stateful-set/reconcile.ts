@@ -1,5 +1,5 @@
 /**
- * One look at a StatefulSet: take the next step, replace an old pod, write the status. Given; the decisions in it are
+ * One look at a StatefulSet: take the next step, replace old pods, write the status. Given; the decisions in it are
  * written in steps 4.14 and 4.15.
  *
  * Source: kubernetes `pkg/controller/statefulset/stateful_set_control.go` (updateStatefulSet).
@@ -7,7 +7,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { claim, claimPatches, controllerReference } from '#controllers/claims.ts'
 import { claimsFor, type OrderedStep, orderedStep, ordinalOf } from '#controllers/workloads/stateful-set.ts'
-import { nextToReplace } from '#controllers/workloads/updates.ts'
 import type {
   ControllerRevision,
   OwnerReference,
@@ -25,6 +24,7 @@ import { isAvailable, isReady } from '../pods.ts'
 import { nextAvailableMs } from '../replicaset/status.ts'
 import { currentRevision, deleteOldRevisions, type RevisionStep } from '../revisions.ts'
 import { writeStatus } from '../writes.ts'
+import { membersToReplace } from './max-unavailable.ts'
 import { createClaims, createMember, deleteMember, statefulPod } from './pods.ts'
 
 /** As for ReplicaSets and Jobs. */
@@ -68,7 +68,7 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
   // So does a pod that is being deleted: it stays ready while it stops.
   const isMissing = ({ pod, isAvailable }: Member) => !isAvailable || pod.metadata.deletionTimestamp !== undefined
   const isWaiting = spec.podManagementPolicy !== 'Parallel' && wanted.some(isMissing)
-  const replaced = isBusy || !isComplete || isWaiting ? undefined : nextToReplace(set, members)
+  const replaced = isBusy || !isComplete || isWaiting ? [] : membersToReplace(set, members)
 
   /** Below the partition, new pods have the old template. */
   function newPod(ordinal: number): Pod {
@@ -87,7 +87,7 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
       ...update.actions,
       ...members.flatMap((member) => updateOwners(set, member, isWanted(set, member.ordinal), claims)),
       ...step.create.flatMap((ordinal) => createMember(set, newPod(ordinal), missingClaims(world, ordinal))),
-      ...[...leaving, ...(replaced ? [replaced] : [])].map((pod) => deleteMember(set, pod)),
+      ...[...leaving, ...replaced].map((pod) => deleteMember(set, pod)),
       ...deleteOldRevisions(set, update.own, (hash) => used.has(`${metadata.name}-${hash}`)),
       ...updateStatus(set, members, current, update),
       ...pending.flatMap(({ pod, ordinal }) => createClaims(set, pod, missingClaims(world, ordinal))),

@@ -7,7 +7,9 @@
 import { type ObjectMeta, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Action, AnyObject } from '#kit/contracts/controllers.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
+import { isFinished } from '../pods.ts'
 import { claimNames } from './ephemeral.ts'
+import { updateUnused } from './unused.ts'
 
 const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection'
 const VOLUME_FINALIZER = 'kubernetes.io/pv-protection'
@@ -18,17 +20,17 @@ export function startClaimProtection(context: ControllerContext): Controller {
     const claim = claims.get(key)
     if (!claim) return undefined
     const { namespace = '', name } = claim.metadata
-    const isInUse = pods
-      .byIndex('byNamespace', namespace)
-      .some((pod) => pod.spec?.nodeName && claimNames(pod).includes(name) && !waitsFor(pod, claim))
-    return protect('persistentVolumeClaims', claim, CLAIM_FINALIZER, isInUse)
+    const nearby = pods.byIndex('byNamespace', namespace)
+    const isInUse = nearby.some((pod) => pod.spec?.nodeName && claimNames(pod).includes(name) && !waitsFor(pod, claim))
+    const protection = protect('persistentVolumeClaims', claim, CLAIM_FINALIZER, isInUse)
+    return protection.length > 0 ? protection : updateUnused(claim, nearby, context.clock.now())
   })
   const enqueueClaimsOf = (pod: Pod) => {
     for (const name of claimNames(pod)) controller.loop.enqueue(`${pod.metadata?.namespace}/${name}`)
   }
   claims.subscribe(({ object }) => controller.loop.enqueue(objectKey(object)))
   pods.subscribe(({ type, object }) => {
-    if (type === 'deleted' || isShutDown(object)) enqueueClaimsOf(object)
+    if (type !== 'updated' || isShutDown(object) || isFinished(object)) enqueueClaimsOf(object)
   })
   return controller
 }

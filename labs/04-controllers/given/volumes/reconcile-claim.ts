@@ -154,8 +154,10 @@ function updateClaim(object: Claim): Action {
   return { do: 'update', resource: 'persistentVolumeClaims', object }
 }
 
-function updateStatus(claim: Claim, status: PersistentVolumeClaim['status']): Action[] {
-  if (isDeepStrictEqual({ ...claim.status, ...status }, claim.status)) return []
+function updateStatus(claim: Claim, change: PersistentVolumeClaim['status']): Action[] {
+  if (isDeepStrictEqual({ ...claim.status, ...change }, claim.status)) return []
+  const conditions = claim.status?.conditions
+  const status = { ...change, ...(conditions && { conditions }) }
   return [
     { do: 'update', resource: 'persistentVolumeClaims', subresource: 'status', object: { ...claim, status } as Claim },
   ]

@@ -26,7 +26,7 @@ export interface Heartbeat {
  * the rest of the node. The clock of the machine may be wrong by hours, and somebody may set it forward or back at any
  * time.
  *
- * Either field may be missing. If one disappears, you may count that as a sign of life, or not. Kubernetes 1.32 misses
+ * Either field may be missing. If one disappears, you may count that as a sign of life, or not. Kubernetes misses
  * a `renewTime` that is not later than all before it. The tests accept that, too, but you can do better.
  *
  * Example: the controller checks at 0, 5, 10 and 15 s. The kubelet renews its Lease at 7 s, and then dies. `sinceMs` is

@@ -4,7 +4,7 @@
  * old pod to delete next. Its successor is created by the steps before this one, from the new template.
  *
  * Source: kubernetes `pkg/controller/daemon/update.go` (rollingUpdate), `pkg/controller/statefulset/stateful_set_control.go`
- * (updateStatefulSet).
+ * (updateStatefulSetAfterInvariantEstablished).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Member, PodVersion } from '#controllers/given/pod-versions.ts'
@@ -36,9 +36,12 @@ export function daemonPodsToReplace(pods: readonly PodVersion[], maxUnavailable:
  * The old pod of a StatefulSet to delete now; undefined if there is none, or if it is too early. `members` are in any
  * order. You are called only while each wanted ordinal has a pod, and no other pod exists.
  *
- * A bad version must break at most one pod. So a pod is replaced only when each pod with a higher ordinal has shown
- * that the new version works: that pod is updated, available, and not being deleted. The state of lower pods does not
- * matter. No pod is deleted twice.
+ * The pod with the highest ordinal goes first. A bad version must break at most one pod, so the rule is that of a
+ * DaemonSet with `maxUnavailable` 1: a working pod is replaced only while all pods are available and none is being
+ * deleted. An old pod that is broken is replaced at once. No pod is deleted twice.
+ *
+ * The tests also accept a simpler rule: a pod is replaced when each pod with a higher ordinal is updated, available,
+ * and not being deleted.
  *
  * Rules of the API, in `spec.updateStrategy`: with `rollingUpdate.partition`, a pod is updated only if its ordinal is
  * at least `partition` above the first one (`spec.ordinals.start`, usually 0). So a user can try a new version on
