@@ -49,7 +49,7 @@ export function watchVolumes({ client, clock, log, changed }: VolumesOptions) {
     const { volumeName = '', storageClassName = '' } = claim.spec ?? {}
     if (isBound(claim)) {
       const selector = volumes.get(volumeName)?.spec?.nodeAffinity?.required
-      return { anyOf: [selector], reason: 'node(s) had volume node affinity conflict' }
+      return { anyOf: [selector], reason: "node(s) didn't match PersistentVolume's node affinity" }
     }
     const storageClass = classes.get(storageClassName)
     if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer' || volumeName) {
