@@ -85,7 +85,7 @@ describeWith(['docker', 'kubectl'], 'a pod with real containers', () => {
     return {
       initContainers: [shell('write', script, { volumeMounts: [{ name: 'env', mountPath: '/env' }] })],
       containers: [shell('main', 'echo $COLOR', { env })],
-      volumes: [{ name: 'env', emptyDir: {} }],
+      volumes: [{ name: 'env', emptyDir: { medium: 'Memory' } }],
     }
   }
 
@@ -101,10 +101,10 @@ describeWith(['docker', 'kubectl'], 'a pod with real containers', () => {
   })
 
   it.concurrent('limits the memory of its containers together', async () => {
-    // Each container holds 40Mi in a variable of its shell, and needs up to twice as much while it reads them.
-    const script = 'a=$(head -c 40m /dev/zero | tr "\\0" a); sleep 1000'
-    const containers = ['one', 'two', 'three', 'four'].map((name) => shell(name, script))
-    await create('shared', { containers, resources: { limits: { memory: '150Mi' } } })
+    // `dd` holds 40Mi while it waits for a pipe that nobody reads. One container alone would stay below the limit.
+    const script = 'mkfifo /pipe; exec dd if=/dev/zero bs=40M count=1 1<>/pipe'
+    const containers = [shell('one', script), shell('two', script)]
+    await create('shared', { containers, resources: { limits: { memory: '64Mi' } } })
     await cluster.untilPod('shared', ({ status }) =>
       (status?.containerStatuses ?? []).some(({ state }) => state?.terminated?.exitCode === 137),
     )

@@ -75,7 +75,7 @@ export function withPodCgroups<Runtime extends RuntimeService>(
 }
 
 /** The group is beside the engine's other containers, so that its CPU weight is compared with theirs. */
-export function groupName(podUid: string, driver: string | undefined): string {
+function groupName(podUid: string, driver: string | undefined): string {
   // For systemd, a dash separates the levels.
   return driver === 'systemd' ? `system-pod${podUid.replaceAll('-', '_')}.slice` : `/docker/pod${podUid}`
 }
@@ -85,7 +85,7 @@ function folderOf(group: string): string {
 }
 
 /** The value of each file, by its path below `/sys/fs/cgroup`. */
-export function limitFiles(group: string, resources: LinuxContainerResources, isV2: boolean): Record<string, string> {
+function limitFiles(group: string, resources: LinuxContainerResources, isV2: boolean): Record<string, string> {
   const { cpuShares = 2, cpuQuotaUs, cpuPeriodUs = 100_000, memoryLimitBytes } = resources
   const folder = folderOf(group)
   if (!isV2) {
@@ -93,6 +93,8 @@ export function limitFiles(group: string, resources: LinuxContainerResources, is
       [`cpu/${folder}/cpu.shares`]: String(cpuShares),
       [`cpu/${folder}/cpu.cfs_quota_us`]: String(cpuQuotaUs ?? -1),
       [`memory/${folder}/memory.limit_in_bytes`]: String(memoryLimitBytes ?? -1),
+      // Otherwise, the kernel would move the excess to swap. Under v2, the containers' own limits forbid that.
+      [`memory/${folder}/memory.swappiness`]: '0',
     }
   }
   // Shares range from 2 to 262,144, and weights from 1 to 10,000.

@@ -69,7 +69,7 @@ export interface MemoryVolume {
   readonly sizeBytes?: number | undefined
   /** Whose group the files are. */
   readonly gid?: number | undefined
-  /** Whether containers mount parts of it. */
+  /** Whether the kubelet opens parts of it, for a `subPath` or an env file. */
   readonly hasSubPaths?: boolean | undefined
 }
 

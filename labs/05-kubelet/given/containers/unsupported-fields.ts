@@ -26,17 +26,9 @@ export async function verifySupported(
 }
 
 export function unsupportedFields({ spec }: Pod, container: Container): string[] {
-  const {
-    securityContext,
-    volumeMounts = [],
-    volumeDevices,
-    resources: amounts,
-    restartPolicyRules = [],
-    env = [],
-  } = container
+  const { securityContext, volumeMounts = [], volumeDevices, resources: amounts, restartPolicyRules = [] } = container
   const appArmor = securityContext?.appArmorProfile ?? spec?.securityContext?.appArmorProfile
   const mounted = (spec?.volumes ?? []).filter(({ name }) => volumeMounts.some((mount) => mount.name === name))
-  const inMemory = (spec?.volumes ?? []).flatMap(({ name, emptyDir }) => (emptyDir?.medium === 'Memory' ? name : []))
   const isSet = {
     'hostUsers: false': spec?.hostUsers === false,
     'os: windows': spec?.os?.name === 'windows',
@@ -51,9 +43,6 @@ export function unsupportedFields({ spec }: Pod, container: Container): string[]
     'an emptyDir in huge pages': mounted.some(({ emptyDir }) => emptyDir?.medium?.startsWith('HugePages')),
     'restartPolicyRules: RestartAllContainers': restartPolicyRules.some(
       ({ action }) => action === 'RestartAllContainers',
-    ),
-    'fileKeyRef to an emptyDir in memory': env.some(({ valueFrom }) =>
-      inMemory.includes(valueFrom?.fileKeyRef?.volumeName ?? ''),
     ),
   }
   return Object.entries(isSet).flatMap(([field, value]) => (value ? field : []))

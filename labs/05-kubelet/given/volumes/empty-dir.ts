@@ -21,10 +21,13 @@ export function memoryVolumesOf(pod: Pod, paths: Readonly<Record<string, string>
   })
 }
 
-/** Whether a container mounts only a part of the volume. */
+/** Whether the kubelet must open a part of the volume, because a container mounts only that part or reads variables from it. */
 function hasSubPaths({ spec }: Pod, volume: string): boolean {
-  const mounts = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].flatMap((one) => one.volumeMounts ?? [])
-  return mounts.some(({ name, subPath, subPathExpr }) => name === volume && Boolean(subPath || subPathExpr))
+  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].some(
+    ({ volumeMounts = [], env = [] }) =>
+      volumeMounts.some(({ name, subPath, subPathExpr }) => name === volume && Boolean(subPath || subPathExpr)) ||
+      env.some(({ valueFrom }) => valueFrom?.fileKeyRef?.volumeName === volume),
+  )
 }
 
 /** Whether the pod has directories on the disk that must be measured from time to time. */
