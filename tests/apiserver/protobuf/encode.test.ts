@@ -236,3 +236,9 @@ describe('the writer', () => {
     expect(read).toEqual(texts.reverse())
   })
 })
+
+it('managed fields have sorted keys, because Go clients compare them as text', () => {
+  const fieldsV1 = { 'f:spec': { 'f:b': {}, 'f:a': {} }, 'f:metadata': {} }
+  const bytes = encode({ apiVersion: 'v1', kind: 'Pod', metadata: { managedFields: [{ fieldsV1 }] } })
+  expect(bytes.toString()).toContain('{"f:metadata":{},"f:spec":{"f:a":{},"f:b":{}}}')
+})

@@ -17,8 +17,16 @@ export function writeMessage(writer: WireWriter, name: string, object: Fields): 
   const { fields } = messageNamed(name)
   for (let at = fields.length - 1; at >= 0; at--) {
     const field = fields[at]!
-    writeField(writer, field, field.name === '...' ? object : object[field.name])
+    const value = field.name === '...' ? object : object[field.name]
+    writeField(writer, field, field.name === 'fieldsV1' ? withSortedKeys(value) : value)
   }
+}
+
+/** Go clients keep managed fields as JSON text, and compare that with what they have read as JSON and written again. */
+function withSortedKeys(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  const keys = Object.keys(value).sort()
+  return Object.fromEntries(keys.map((key) => [key, withSortedKeys((value as Fields)[key])]))
 }
 
 function writeField(writer: WireWriter, { number, holds, type, isOptional }: MessageField, value: unknown): void {
