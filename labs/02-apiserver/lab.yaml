@@ -150,7 +150,7 @@ steps:
           that the stored version lacks.
         recipe: >-
           Return no errors unless `old` has a `deletionTimestamp`. Filter the finalizers of `object` for those that
-          `old` lacks. If there are any, return one `forbiddenField`, whose text ends with `goValue(added)`.
+          `old` lacks. If there are any, return one `forbiddenField`, whose text ends with `goStrings(added)`.
       validateSelectorAndTemplate:
         question: >-
           Some checks have a meaning only if an earlier one has found nothing. Which ones need a usable selector, and
@@ -162,7 +162,7 @@ steps:
         recipe: >-
           Keep one list of errors. `isEmptySelector` finds an empty selector. Return early if there is no
           `template?.spec`. Call `matchesLabelSelector` only with a selector that exists and is not empty, and show the
-          labels as `goValue(labels ?? {})`. Add `validatePodSpec(template.spec,
+          labels as `goValue(labels)`. Add `validatePodSpec(template.spec,
           'spec.template.spec')`. The last error is `notSupported(field, found, [restartPolicy])`.
   - id: "2.6"
     title: Label and field selectors

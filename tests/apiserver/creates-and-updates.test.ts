@@ -161,11 +161,11 @@ describe('an update', () => {
     [
       'policy/v1 PodDisruptionBudget',
       { 'metadata.resourceVersion': null },
-      'metadata.resourceVersion: Invalid value: 0x0: must be specified',
+      'metadata.resourceVersion: Invalid value: 0: must be specified',
     ],
     ['storage.k8s.io/v1 CSIStorageCapacity', { storageClassName: 'other' }, FIXED],
-    ['rbac.authorization.k8s.io/v1 RoleBinding', { roleRef: null }, 'roleRef: Invalid value: rbac.RoleRef{APIGroup:'],
-    ['v1 PersistentVolume', { 'spec.nodeAffinity': null }, `nodeAffinity: Invalid value: "null": ${FIXED}`],
+    ['rbac.authorization.k8s.io/v1 RoleBinding', { roleRef: null }, 'roleRef: Invalid value: {"APIGroup":'],
+    ['v1 PersistentVolume', { 'spec.nodeAffinity': null }, `nodeAffinity: Invalid value: null: ${FIXED}`],
     ['v1 PersistentVolumeClaim', { 'spec.volumeName': null }, 'spec: Forbidden: spec is immutable after creation'],
     [
       'v1 Service',
@@ -186,7 +186,7 @@ describe('an update', () => {
 const maps = 'v1/namespaces/default/configmaps'
 
 it.each([
-  ['POST', `${maps}?dryRun=all`, 'dryRun: Unsupported value: []string{"all"}: supported values: "All"'],
+  ['POST', `${maps}?dryRun=all`, 'dryRun: Unsupported value: ["all"]: supported values: "All"'],
   ['POST', `${maps}?fieldValidation=strict`, 'fieldValidation: Unsupported value: "strict": supported values: ""'],
   ['POST', `${maps}/x`, 'the server does not allow this method on the requested resource'],
   ['PUT', maps, 'the server does not allow this method on the requested resource'],

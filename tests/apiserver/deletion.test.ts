@@ -62,7 +62,7 @@ it('refuses invalid options', async () => {
   ])
   expect(await refusal({ dryRun: ['Some'] })).toEqual([
     422,
-    `${invalid}dryRun: Unsupported value: []string{"Some"}: supported values: "All"`,
+    `${invalid}dryRun: Unsupported value: ["Some"]: supported values: "All"`,
   ])
   expect((await refusal({ gracePeriodSeconds: 'soon' }))[0]).toBe(400)
   const notOptions = [400, 'decoded object cannot be converted to DeleteOptions']

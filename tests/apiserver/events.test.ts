@@ -152,7 +152,7 @@ describe('leases', () => {
     expect({ status, message: body.message }).toEqual({
       status: 422,
       message: expect.stringContaining(
-        '.coordination.k8s.io "node-1" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+        '.coordination.k8s.io "node-1" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update',
       ),
     })
   })

@@ -59,23 +59,23 @@ const dualCreations: readonly Creation[] = [
   [{ ...external, ...headless }, `spec.clusterIPs: ${NOT_FOR_NAMES}`],
   [
     { clusterIPs: ['10.0.0.7'] },
-    'spec.clusterIPs: Invalid value: []string{"10.0.0.7"}: must be empty when `clusterIP` is not specified',
+    'spec.clusterIPs: Invalid value: ["10.0.0.7"]: must be empty when `clusterIP` is not specified',
   ],
   [
     { clusterIP: '10.0.0.7', clusterIPs: ['10.0.0.8'] },
-    'spec.clusterIPs: Invalid value: []string{"10.0.0.8"}: first value must match `clusterIP`',
+    'spec.clusterIPs: Invalid value: ["10.0.0.8"]: first value must match `clusterIP`',
   ],
   [
     { ...prefer, clusterIP: '10.0.0.8', clusterIPs: ['10.0.0.8', '10.0.0.9'] },
-    'spec.clusterIPs: Invalid value: []string{"10.0.0.8", "10.0.0.9"}: may specify no more than one IP for each IP family',
+    'spec.clusterIPs: Invalid value: ["10.0.0.8","10.0.0.9"]: may specify no more than one IP for each IP family',
   ],
   [
     { ...prefer, clusterIP: '10.0.0.8', clusterIPs: ['10.0.0.8', 'fd00:1::8', 'fd00:1::9'] },
-    'spec.clusterIPs: Invalid value: []string{"10.0.0.8", "fd00:1::8", "fd00:1::9"}: may only hold up to 2 values',
+    'spec.clusterIPs: Invalid value: ["10.0.0.8","fd00:1::8","fd00:1::9"]: may only hold up to 2 values',
   ],
   [
     { ...headless, clusterIPs: ['None', 'fd00:1::5'] },
-    `spec.clusterIPs: Invalid value: []string{"None", "fd00:1::5"}: 'None' must be the first and only value`,
+    `spec.clusterIPs: Invalid value: ["None","fd00:1::5"]: 'None' must be the first and only value`,
   ],
   [
     { clusterIP: '10.0.0.8', ...v6 },
@@ -87,7 +87,7 @@ const dualCreations: readonly Creation[] = [
   ],
   [
     { clusterIP: 'fd00:2::5' },
-    'spec.clusterIPs: Invalid value: []string{"fd00:2::5"}: failed to allocate IP fd00:2::5: the provided IP (fd00:2::5) is not in the valid range. The range of valid IPs is fd00:1::/112',
+    'spec.clusterIPs: Invalid value: ["fd00:2::5"]: failed to allocate IP fd00:2::5: the provided IP (fd00:2::5) is not in the valid range. The range of valid IPs is fd00:1::/112',
   ],
   [{ ipFamilies: ['IPv4', 'IPv4'] }, 'spec.ipFamilies[1]: Duplicate value: "IPv4"'],
   [{ ipFamilies: ['IPv5'] }, 'spec.ipFamilies[0]: Unsupported value: "IPv5": supported values: "IPv4", "IPv6"'],
@@ -121,14 +121,14 @@ const dualUpdates: readonly Update[] = [
     { clusterIP: '10.0.0.60' },
     'PATCH',
     { clusterIP: '10.0.0.9' },
-    'spec.clusterIPs[0]: Invalid value: []string{"10.0.0.9"}: may not change once set',
+    'spec.clusterIPs[0]: Invalid value: ["10.0.0.9"]: may not change once set',
   ],
   [{ clusterIP: '10.0.0.60' }, 'PATCH', { clusterIP: null }, 'SingleStack IPv4'],
   [
     { clusterIP: '10.0.0.60' },
     'PATCH',
     headless,
-    'spec.clusterIPs[0]: Invalid value: []string{"None"}: may not change once set',
+    'spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
   ],
   [{ clusterIP: '10.0.0.60' }, 'PATCH', both, 'PreferDualStack IPv4 IPv6'],
   [both, 'PATCH', { clusterIP: '10.0.0.9' }, `${MUST_BE_ONE} cluster IP`],
@@ -140,7 +140,7 @@ const dualUpdates: readonly Update[] = [
     both,
     'PATCH',
     { clusterIPs: ['10.0.0.60', 'fd00:1::61'] },
-    'spec.clusterIPs[1]: Invalid value: []string{"10.0.0.60", "fd00:1::61"}: may not change once set',
+    'spec.clusterIPs[1]: Invalid value: ["10.0.0.60","fd00:1::61"]: may not change once set',
   ],
   [prefer, 'PUT', external, ''],
   [prefer, 'PATCH', { type: 'ExternalName', externalName: 'db.example.com' }, ''],
@@ -162,7 +162,7 @@ const dualUpdates: readonly Update[] = [
     headless,
     'PATCH',
     { clusterIP: '10.0.0.50' },
-    'spec.clusterIPs[0]: Invalid value: []string{"10.0.0.50"}: may not change once set',
+    'spec.clusterIPs[0]: Invalid value: ["10.0.0.50"]: may not change once set',
   ],
   [
     headless,
@@ -179,7 +179,7 @@ const singleCreations: readonly Creation[] = [
   [{ ...prefer, ...v4v6 }, 'spec.ipFamilies[1]: Invalid value: "IPv6": not configured on this cluster'],
   [
     { clusterIP: 'fd00:1::5' },
-    'spec.clusterIPs[0]: Invalid value: []string{"fd00:1::5"}: IPv6 is not configured on this cluster',
+    'spec.clusterIPs[0]: Invalid value: ["fd00:1::5"]: IPv6 is not configured on this cluster',
   ],
   [{ ...headless, ...prefer }, 'PreferDualStack IPv4'],
   [alone, 'RequireDualStack IPv4 IPv6'],

@@ -41,7 +41,7 @@ describe('a ResourceQuota', () => {
     expect(of({ hard: { pods: '1' }, scopes: ['BestEffort', 'Terminating'] })).toEqual([])
     expect(of({ hard: { cpu: '1' }, scopes: ['BestEffort', 'NotBestEffort', 'Old'] })).toEqual(
       ['unsupported scope applied to resource', 'unsupported scope', 'conflicting scopes'].map(
-        (why) => `spec.scopes: Invalid value: []core.ResourceQuotaScope{"BestEffort", "NotBestEffort", "Old"}: ${why}`,
+        (why) => `spec.scopes: Invalid value: ["BestEffort","NotBestEffort","Old"]: ${why}`,
       ),
     )
     const selector = (scopeName: string, operator: string, values?: string[]) =>
@@ -51,9 +51,7 @@ describe('a ResourceQuota', () => {
       })
     expect(selector('PriorityClass', 'In', ['high'])).toEqual([])
     expect(selector('PriorityClass', 'In')[0]).toContain('must be at least one value')
-    expect(selector('PriorityClass', 'Exists', ['high'])[0]).toContain(
-      'Invalid value: []string{"high"}: must be no value',
-    )
+    expect(selector('PriorityClass', 'Exists', ['high'])[0]).toContain('Invalid value: ["high"]: must be no value')
     expect(selector('Terminating', 'In', ['x'])[0]).toContain("must be 'Exist' when scope is any of")
     expect(selector('PriorityClass', 'Like')).toEqual([
       'spec.scopeSelector.matchExpressions.operator: Invalid value: "Like": not a valid selector operator',

@@ -44,6 +44,8 @@ export interface SubresourceRow {
 export interface StoredKind {
   /** The part of the key after "/registry/". The same as in Kubernetes: "pods", "minions" (nodes), "services/specs". */
   readonly storagePrefix: string
+  /** The warning that each request for this kind gets. */
+  readonly deprecation?: string
   /** An etcd lease deletes the object after this many seconds. Example: events. */
   readonly ttlSeconds?: number
   /** Two versions of a kind can share the same stored objects. These functions convert between them. */

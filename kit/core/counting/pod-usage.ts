@@ -33,6 +33,9 @@ export function podUsage(pod: Pod, nowMs: number): Amounts {
 
 /** "must specify limits.cpu for: main"; undefined when all is said that quotas with these names want said. */
 export function unspecifiedPodResources(pod: Pod, names: readonly string[]): string | undefined {
+  const { requests, limits } = pod.spec?.resources ?? {}
+  // The pod's own resources speak for its containers.
+  if (Object.keys({ ...requests, ...limits }).length > 0) return undefined
   const silent = new Map<string, string[]>()
   for (const container of [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])]) {
     const said = computeUsage(container.resources ?? {})

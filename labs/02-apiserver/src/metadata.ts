@@ -103,7 +103,7 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
   }
   const sentVersion = sent.resourceVersion === '0' ? undefined : sent.resourceVersion
   if (!sentVersion && kind.allowUnconditionalUpdate === false) {
-    const message = 'Invalid value: 0x0: must be specified for an update'
+    const message = 'Invalid value: 0: must be specified for an update'
     // Kubernetes names the resource in this error, and the kind in all others.
     const subject = { group: resource.group, kind: resource.plural }
     throw invalid(subject, kept.name, [{ reason: 'FieldValueInvalid', field: 'metadata.resourceVersion', message }])

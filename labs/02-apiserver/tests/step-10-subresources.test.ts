@@ -179,7 +179,7 @@ describe('/binding', () => {
     {
       scenario: 'A pending pod. The scheduler has reported before that no node fits.',
       rule: 'Sets spec.nodeName, and replaces the old condition PodScheduled by PodScheduled=True. The rest of the spec and of the status stays.',
-      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodHostAndAnnotations)',
+      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodNodeAndMetadata)',
     },
     () => {
       const pod = stored(
@@ -226,7 +226,7 @@ describe('/binding', () => {
     {
       scenario: 'Neither the pod nor the binding has annotations.',
       rule: 'The metadata of the pod stays as it is. It gets no empty map of annotations.',
-      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodHostAndAnnotations)',
+      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodNodeAndMetadata)',
     },
     () => {
       const pod = stored({}, { spec: {} })
@@ -239,7 +239,7 @@ describe('/binding', () => {
     {
       scenario: 'The binding has annotations in which the scheduler says why it chose the node.',
       rule: 'The annotations of the binding are added to those of the pod, and replace them if the keys are equal.',
-      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodHostAndAnnotations)',
+      source: 'kubernetes pkg/registry/core/pod/storage/storage.go (setPodNodeAndMetadata)',
     },
     () => {
       const pod = stored({ annotations: { a: '1', b: '1' } }, { spec: {} })
@@ -247,10 +247,14 @@ describe('/binding', () => {
       expect(noted.metadata?.annotations).toEqual({ a: '1', b: '2', c: '2' })
       const first = bindPod(stored({}, { spec: {} }), { ...binding, metadata: { annotations: { b: '2' } } }, NOW)
       expect(first.metadata?.annotations, 'a single one').toEqual({ b: '2' })
-      noteRule('The pod keeps its other metadata, and takes nothing else from that of the binding.')
+      noteRule(
+        'The pod keeps its other metadata, and takes nothing else from that of the binding, except perhaps its labels.',
+      )
       const labelled = { ...binding, metadata: { name: 'web', labels: { c: 'd' }, annotations: { b: '2' } } }
       noteInput({ pod: pod.metadata, binding: labelled.metadata })
-      expect(bindPod(pod, labelled, NOW).metadata).toEqual({ ...pod.metadata, annotations: { a: '1', b: '2' } })
+      const { labels = { c: 'd' }, ...others } = bindPod(pod, labelled, NOW).metadata ?? {}
+      expect(others).toEqual({ ...pod.metadata, annotations: { a: '1', b: '2' } })
+      expect(labels).toEqual({ c: 'd' })
       noteInput({ pod: pod.metadata, binding })
       expect(bindPod(pod, binding, NOW).metadata).toEqual(pod.metadata)
     },

@@ -304,9 +304,9 @@ describe('an update', () => {
       const updateLease = (metadata: ObjectMeta) => updatedMetadata({ metadata }, stored(), kinds.lease)
       expectRefusal({ name: 'web' }, updateLease, {
         code: 422,
-        // Kubernetes begins with "leases". The kind, "Lease", is fine, too.
-        message: expect.stringContaining(
-          '.coordination.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update',
+        // Kubernetes begins with "leases". The kind, "Lease", is fine, too, and so is 0x0 for 0.
+        message: expect.stringMatching(
+          /\.coordination\.k8s\.io "web" is invalid: metadata\.resourceVersion: Invalid value: (0x)?0: must be specified for an update/,
         ),
       })
       noteRule('With a resourceVersion, such a kind is updated like any other. The stored one is "7".')

@@ -47,7 +47,7 @@ export function validateSelectorAndTemplate(
   const labels = template.metadata?.labels
   if (selector && !isEmptySelector(selector) && !matchesLabelSelector(selector, labels)) {
     const detail = '`selector` does not match template `labels`'
-    errors.push(invalidValue('spec.template.metadata.labels', goValue(labels ?? {}), detail))
+    errors.push(invalidValue('spec.template.metadata.labels', goValue(labels), detail))
   }
   errors.push(...validatePodSpec(template.spec, 'spec.template.spec'))
   if (template.spec.restartPolicy && template.spec.restartPolicy !== restartPolicy) {

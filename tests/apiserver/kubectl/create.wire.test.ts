@@ -103,7 +103,7 @@ describeKubectl('create', ({ output, failure, run, server }) => {
       ),
       failed(
         'Invalid',
-        'Deployment.apps "bad" is invalid: spec.template.metadata.labels: Invalid value: map[string]string{"app":"bad"}: `selector` does not match template `labels`',
+        'Deployment.apps "bad" is invalid: spec.template.metadata.labels: Invalid value: {"app":"bad"}: `selector` does not match template `labels`',
       ),
       failed(
         'Invalid',

@@ -1,16 +1,16 @@
-/** Our API server refuses what kube-apiserver 1.32 refuses, for the same reasons, and accepts what it accepts. */
+/** Our API server refuses what kube-apiserver 1.37 refuses, for the same reasons, and accepts what it accepts. */
 import { expect, it } from 'vitest'
 import { startPlainServer } from '../../apiserver/testing/plain-server.ts'
 import { recordedVerdicts, type ValidationVerdict, verdictsOf } from '../requests/verdicts.ts'
 
-/** Upstream shows some values as Go structures: `Invalid value: core.Toleration{Key:"a"}: …`. */
-const GO_STRUCTURE = /^(.*? value: )[&([\]*\w.]*[\w\]][{(].*[})](: [^{}]*)?$/s
-
 /** Upstream leaves these items of lists out of the path of an error. Ours names them. */
 const ITEMS = /(?<=volumeMounts)\[\d+\]|(?<=downwardAPI)\.items\[\d+\]|\.sources\[\d+\]\.serviceAccountToken/
 
+const ONLY_ROLLING = "only allowed for updateStrategy 'RollingUpdate'"
+
 /** Upstream's errors for which ours has other words. */
 const OTHER_WORDS: Readonly<Record<string, string>> = {
+  [`spec.updateStrategy.rollingUpdate: Invalid value: {"Partition":1,"MaxUnavailable":null}: ${ONLY_ROLLING}`]: `spec.updateStrategy.rollingUpdate: Invalid value: {"Partition":1,"MaxUnavailable":1}: ${ONLY_ROLLING}`,
   'spec.initContainers[0].name: Duplicate value: "init"': 'spec.containers[0].name: Duplicate value: "init"',
   'volumeMode: Invalid value: "Block": field is immutable':
     'spec.volumeMode: Invalid value: "Block": field is immutable',
@@ -19,9 +19,7 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
 }
 
 function isSameError(ours: string, theirs: string): boolean {
-  if ([theirs, OTHER_WORDS[theirs]].includes(ours) || ours.replace(ITEMS, '') === theirs) return true
-  const [, start, end = ''] = GO_STRUCTURE.exec(theirs) ?? []
-  return start !== undefined && ours.startsWith(start) && ours.endsWith(end)
+  return [theirs, OTHER_WORDS[theirs]].includes(ours) || ours.replace(ITEMS, '') === theirs
 }
 
 /** Each server may name more consequences of one mistake, but both must name the mistake. */

@@ -1,5 +1,5 @@
 /**
- * What a server says to the requests in `rules/`. Those of kube-apiserver 1.32 are recorded, so that a test needs no
+ * What a server says to the requests in `rules/`. Those of kube-apiserver 1.37 are recorded, so that a test needs no
  * second server.
  */
 import { recordedLines, writeRecordedLines } from '../files.ts'

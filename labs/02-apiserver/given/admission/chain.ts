@@ -27,6 +27,7 @@ import {
   defaultStorageClass,
   storageObjectInUseProtection,
 } from './plugins/storage.ts'
+import { podTopologyLabels } from './plugins/topology-labels.ts'
 import { podSecurity } from './pod-security/pod-security.ts'
 import { checkParameters } from './policy-parameters.ts'
 
@@ -57,6 +58,7 @@ const plugins: readonly AdmissionPlugin[] = [
   defaultTolerationSeconds,
   defaultStorageClass,
   storageObjectInUseProtection,
+  podTopologyLabels,
   runtimeClass,
   defaultIngressClass,
 ]

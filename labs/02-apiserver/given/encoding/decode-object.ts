@@ -1,7 +1,7 @@
 /**
  * Reads what a client sent as an object of one kind, the way upstream's decoder does: fields that the kind does not have
  * are left out and reported, null and undefined count as absent, so do empty values of most fields, and a value of the
- * wrong type is an error.
+ * wrong type is an error. Fields of features that are off are dropped (disabled-fields.ts).
  *
  * Guarantee: the result has the types of the kind, so later code need not check them again. (Required fields may still
  * be missing; validation checks that.) It is a copy and may be changed, except values of any type.
@@ -22,6 +22,7 @@ import {
 import { memoize } from '#kit/memoize.ts'
 import { customKindOf, type DecodedObject } from '../kinds/custom-kind.ts'
 import { type Field, OBJECT_META, schemaNamed, schemaNameOf } from '../schemas/schemas.ts'
+import { isDisabled } from './disabled-fields.ts'
 import { timeProblem } from './time-problem.ts'
 
 /** @param keepsEmpty for server-side apply, where the sender of an empty value owns it */
@@ -110,6 +111,7 @@ function decodeStruct(
         : decodeValue(item, field.type, path ? `${path}.${name}` : name, findings)
       if (findings.problem !== before) locate(findings.problem, type, name)
       if (field.hasBytes) findings.problem ??= base64Problem(item)
+      if (field.isDisabled) continue
       if (findings.keepsEmpty || field.keepsEmpty || !isEmptyValue(made, field.type)) decoded[name] = made
     }
   }
@@ -124,6 +126,7 @@ interface StructField {
   /** Undefined for structs, lists and maps. */
   readonly problemOf: ScalarCheck | undefined
   readonly hasBytes: boolean
+  readonly isDisabled: boolean
   readonly keepsEmpty: boolean
 }
 
@@ -138,7 +141,10 @@ const fieldsOf = memoize((struct): ReadonlyMap<string, StructField> | undefined 
     const type = goType === 'microtime' ? goType : field.type
     const hasBytes = goType.endsWith('bytes')
     const problemOf = goType === 'int32' ? int32Problem : scalars[type]
-    return [name, { type, problemOf, hasBytes, keepsEmpty: keepsEmpty(struct, name) }] as const
+    return [
+      name,
+      { type, problemOf, hasBytes, isDisabled: isDisabled(struct, name), keepsEmpty: keepsEmpty(struct, name) },
+    ] as const
   })
   return new Map(fields)
 })

@@ -26,6 +26,7 @@ type Condition = NonNullable<NonNullable<HorizontalPodAutoscaler['status']>['con
 const storedRow = rowWithStatus<HorizontalPodAutoscaler>(resources.horizontalPodAutoscalers, {
   emptyStatus: { desiredReplicas: 0, currentMetrics: null },
   applyDefaults: applyAutoscalerDefaults,
+  hasGeneration: true,
 })
 
 const olderVersion = { ...resources.horizontalPodAutoscalers, version: 'v1' }

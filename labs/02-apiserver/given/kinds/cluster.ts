@@ -9,6 +9,8 @@ import type { CertificateSigningRequest, LimitRange, Namespace, Node, ResourceQu
 import { resources } from '#kit/api/resources.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { userFields } from '../auth/user-fields.ts'
+import { emptyOf } from '../schemas/field-types.ts'
+import { finalizerErrors } from '../validation/field-checks.ts'
 import { validateLimitRange, validateResourceQuota, validateResourceQuotaUpdate } from '../validation/quota.ts'
 import { priorityClassRow } from './priority-class.ts'
 import { ALL_VERBS, keepStatus, own, plainRow, proxy, rowWithStatus } from './row-parts.ts'
@@ -32,6 +34,7 @@ const namespaceRow = plainRow<Namespace>(resources.namespaces, {
     keepStatus(draft, old)
     Object.assign(draft, { spec: old.spec })
   },
+  validateCreate: ({ spec }) => finalizerErrors(spec?.finalizers ?? [], 'spec.finalizers'),
   nameFormat: 'dns-label',
   selectableFields: ({ status }) => ({ 'status.phase': status?.phase ?? '' }),
   otherFinalizers: ({ spec }) => spec?.finalizers ?? [],
@@ -48,10 +51,13 @@ const nodeRow = plainRow<Node>(resources.nodes, {
     const { status } = draft
     draft.spec ??= {}
     const { spec } = draft
-    if (spec.podCIDR && !spec.podCIDRs?.length) spec.podCIDRs = [spec.podCIDR]
+    // Old clients know only the field for one range, so it wins.
+    if (spec.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR]
     if (spec.podCIDRs?.[0]) spec.podCIDR ??= spec.podCIDRs[0]
     // All of the capacity can be allocated, unless the kubelet says otherwise.
     if (status?.capacity) status.allocatable ??= { ...status.capacity }
+    // Clients may rely on `nodeInfo` and `daemonEndpoints`, even before a kubelet has filled them in.
+    draft.status = { ...emptyOf('io.k8s.api.core.v1.NodeStatus'), ...status }
   },
   prepareForUpdate: keepStatus,
   selectableFields: ({ spec }) => ({ 'spec.unschedulable': String(spec?.unschedulable ?? false) }),

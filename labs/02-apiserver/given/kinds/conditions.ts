@@ -27,7 +27,8 @@ export function withCondition(
   { type, status: truth, reason, message }: Condition,
   now: string,
 ): object {
-  const { conditions = [], ...others } = (status ?? {}) as { conditions?: readonly Dated[] }
+  const { conditions: stored, ...others } = (status ?? {}) as { conditions?: readonly Dated[] | null }
+  const conditions = stored ?? []
   const before = conditions.find((one) => one.type === type)
   const lastTransitionTime = before?.status === truth ? before.lastTransitionTime : now
   const changed = { lastTransitionTime, message, reason, status: truth, type }

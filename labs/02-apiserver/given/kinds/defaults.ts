@@ -1,9 +1,10 @@
 /**
- * Defaults that do not depend on other fields, by type: a probe has the same ones in a Pod as in a CronJob. A kind fills in all
+ * Defaults that depend on nothing outside their own type: a probe has the same ones in a Pod as in a CronJob. A kind fills in all
  * others itself (`applyDefaults` in its row). Those of pods, Deployments and Services are step 2.4.
  *
  * Source: kubernetes `pkg/apis/<group>/<version>/{defaults,zz_generated.defaults}.go`.
  */
+import { defaultPullPolicy } from '#apiserver/kinds/pod-defaults.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { goFieldsOf } from '#kit/api/schemas/go-structs.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
@@ -16,6 +17,7 @@ const matching: Part = { matchPolicy: 'Equivalent', namespaceSelector: {}, objec
 const webhook: Part = { ...matching, failurePolicy: 'Fail', timeoutSeconds: 10 }
 const retention: Part = { whenDeleted: 'Retain', whenScaled: 'Retain' }
 
+/** A function computes the default from the other fields of the part. */
 const DEFAULTS: Readonly<Record<string, Part>> = {
   'admissionregistration.v1.MatchResources': matching,
   'admissionregistration.v1.MutatingAdmissionPolicySpec': { failurePolicy: 'Fail' },
@@ -50,6 +52,9 @@ const DEFAULTS: Readonly<Record<string, Part>> = {
   'core.v1.HTTPGetAction': { path: '/', scheme: 'HTTP' },
   'core.v1.HostPathVolumeSource': { type: '' },
   'core.v1.ISCSIVolumeSource': { iscsiInterface: 'default' },
+  'core.v1.ImageVolumeSource': {
+    pullPolicy: ({ reference }: Part) => (reference ? defaultPullPolicy(String(reference)) : 'IfNotPresent'),
+  },
   'core.v1.ObjectFieldSelector': { apiVersion: 'v1' },
   'core.v1.PersistentVolumeClaimSpec': { volumeMode: 'Filesystem' },
   'core.v1.PersistentVolumeSpec': { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem' },
@@ -71,6 +76,7 @@ const DEFAULTS: Readonly<Record<string, Part>> = {
     attachRequired: true,
     fsGroupPolicy: 'ReadWriteOnceWithFSType',
     podInfoOnMount: false,
+    preventPodSchedulingIfMissing: false,
     requiresRepublish: false,
     seLinuxMount: false,
     storageCapacity: false,
@@ -89,7 +95,9 @@ export function applyDefaults(row: KindRow, draft: ApiObject, old?: ApiObject): 
   removeUndefined(draft.spec)
   const gaps = gapsIn(draft, schemaNameOfObject(draft))
   const before = new Set(old && gaps.length > 0 ? gapsIn(old, schemaNameOfObject(old)).map(({ name }) => name) : [])
-  for (const { part, field, name, value } of gaps) if (!before.has(name)) part[field] = structuredClone(value)
+  for (const { part, field, name, value } of gaps) {
+    if (!before.has(name)) part[field] = typeof value === 'function' ? value(part) : structuredClone(value)
+  }
 }
 
 /**

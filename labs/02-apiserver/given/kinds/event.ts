@@ -117,6 +117,10 @@ function validateEvent(event: CoreEvent): readonly FieldError[] {
     ...validateCoreEvent(rest),
     ...(eventTime ? [] : [required('eventTime')]),
     ...reporterErrors(event, 'reportingController'),
+    ...(event.series && (event.series.count ?? 0) < 2
+      ? [invalidValue('series.count', '""', 'should be at least 2')]
+      : []),
+    ...(event.series && !event.series.lastObservedTime ? [required('series.lastObservedTime')] : []),
     ...tooManyCharacters('message', message, MAX_OF_A_NOTE),
     ...(type === 'Normal' || type === 'Warning'
       ? []

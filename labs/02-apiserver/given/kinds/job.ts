@@ -14,6 +14,8 @@ import { isTimeZone } from '#kit/cron/local-time.ts'
 import { parseSchedule } from '#kit/cron/schedule.ts'
 import { MAX_INT32 } from '../validation/checks.ts'
 import { immutable, invalidValue, notSupported, required } from '../validation/field-errors.ts'
+import { goJson } from '../validation/go-json.ts'
+import { isTrue } from './conditions.ts'
 import { rowWithStatus } from './row-parts.ts'
 import { storedTemplate } from './stored-template.ts'
 
@@ -101,10 +103,10 @@ function validateTemplate(template: PodTemplateSpec | undefined, path: string): 
   ]
 }
 
-function validateJobUpdate({ spec }: Job, { spec: before }: Stored<Job>): readonly FieldError[] {
+function validateJobUpdate({ spec }: Job, old: Stored<Job>): readonly FieldError[] {
+  const { spec: before } = old
   const isElastic = spec?.completionMode === 'Indexed' && spec.completions === spec.parallelism
   const isResized = spec?.completions !== before?.completions
-  const fixedPart = (template: PodTemplateSpec | undefined) => (before?.suspend ? withoutPlacement(template) : template)
   const tandem = 'can only be modified in tandem with spec.parallelism'
   return [
     ...(spec?.completionMode === 'Indexed'
@@ -112,22 +114,39 @@ function validateJobUpdate({ spec }: Job, { spec: before }: Stored<Job>): readon
         ? [invalidValue('spec.completions', String(spec.completions ?? null), tandem)]
         : []
       : immutable('spec.completions', spec?.completions, before?.completions)),
-    ...(isDeepStrictEqual(fixedPart(spec?.template), fixedPart(before?.template))
-      ? []
-      : immutable('spec.template', spec?.template, before?.template)),
+    ...templateChangeErrors(spec?.template, old),
   ]
 }
 
-/** A queue may decide where the pods of a suspended Job run, and label them. KEP-2926. */
+function templateChangeErrors(template: PodTemplateSpec | undefined, old: Job): FieldError[] {
+  const before = old.spec?.template
+  const [field, struct, value] = isAtRest(old)
+    ? ['spec.template.spec', 'core/v1.PodSpec', template?.spec]
+    : ['spec.template', 'core/v1.PodTemplateSpec', template]
+  const fixedPart = (whole: PodTemplateSpec | undefined) => (isAtRest(old) ? withoutPlacement(whole) : whole)
+  return immutable(field, fixedPart(template), fixedPart(before), () => goJson(struct, value))
+}
+
+/** Suspended, and its controller has removed all pods. */
+function isAtRest(job: Job): boolean {
+  return Boolean(job.spec?.suspend) && !job.status?.active && (!job.status?.startTime || isTrue(job, 'Suspended'))
+}
+
+/** A queue may decide where the pods of a suspended Job run and how large they are, and label them. KEP-2926, KEP-5440. */
 function withoutPlacement(template: PodTemplateSpec | undefined): object {
   const {
     affinity,
     nodeSelector: _selector,
     tolerations: _tolerations,
     schedulingGates: _gates,
+    containers = [],
+    initContainers = [],
     ...rest
   } = template?.spec ?? {}
-  return { ...rest, podAffinity: affinity?.podAffinity, podAntiAffinity: affinity?.podAntiAffinity }
+  const withoutResources = [containers, initContainers].map((list) =>
+    list.map(({ resources: _own, ...others }) => others),
+  )
+  return { ...rest, withoutResources, podAffinity: affinity?.podAffinity, podAntiAffinity: affinity?.podAntiAffinity }
 }
 
 function applyCronJobDefaults({ spec }: CronJob): void {

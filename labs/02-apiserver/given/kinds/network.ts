@@ -29,7 +29,7 @@ export const serviceRow = plainRow<Service>(resources.services, {
   fieldsWithoutEffect: ({ metadata }) =>
     metadata?.annotations?.[TOPOLOGY_MODE] ? [`the annotation ${TOPOLOGY_MODE}`] : [],
   validateUpdate: validateServiceUpdate,
-  nameFormat: 'dns-1035-label',
+  nameFormat: 'dns-label',
   selectableFields: ({ spec }) => ({ 'spec.clusterIP': spec?.clusterIP ?? '', 'spec.type': spec?.type ?? '' }),
   returnsDeletedObject: true,
 })
@@ -111,6 +111,7 @@ function dropFieldsOfOldType(spec: ServiceSpec, before: ServiceSpec): void {
 export const networkRows: readonly KindRow[] = [
   plainRow(resources.endpoints, {
     storagePrefix: 'services/endpoints',
+    deprecation: 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
     allowCreateOnUpdate: true,
   }),
   plainRow<Partial<EndpointSlice>>(resources.endpointSlices, {

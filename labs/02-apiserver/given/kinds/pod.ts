@@ -63,7 +63,7 @@ function prepareForCreate(draft: Draft<Pod>): void {
   draft.status = definedOnly({ phase: 'Pending', conditions, qosClass: spec && qosClass(spec) }) as PodStatus
 }
 
-/** `matchLabelKeys` and `mismatchLabelKeys` of pod affinity become requirements with the pod's own values. KEP-3633. */
+/** `matchLabelKeys` and `mismatchLabelKeys` of affinity and topology spread become requirements with the pod's own values. KEP-3633. */
 function addLabelKeys({ metadata, spec }: Draft<Pod>): void {
   const labels = new Map(Object.entries(metadata?.labels ?? {}))
   const terms = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].flatMap((affinity) => [
@@ -72,7 +72,8 @@ function addLabelKeys({ metadata, spec }: Draft<Pod>): void {
   ])
   const requirements = (keys: readonly string[], operator: string) =>
     keys.filter((key) => labels.has(key)).map((key) => ({ key, operator, values: [labels.get(key)!] }))
-  for (const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } of terms) {
+  const all: typeof terms = [...terms, ...(spec?.topologySpreadConstraints ?? [])]
+  for (const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } of all) {
     const added = [...requirements(matchLabelKeys, 'In'), ...requirements(mismatchLabelKeys, 'NotIn')]
     if (!labelSelector || added.length === 0) continue
     const { matchExpressions = [] } = labelSelector

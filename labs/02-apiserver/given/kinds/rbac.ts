@@ -4,13 +4,13 @@
  * Source: kubernetes `pkg/apis/rbac/{v1/defaults.go,validation/validation.go}`, `pkg/registry/rbac`.
  */
 
-import { isDeepStrictEqual } from 'node:util'
 import type { BindingObject, RoleObject } from '#apiserver/auth/role-objects.ts'
 import type { Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
-import { forbiddenField, goValue, invalidValue, notSupported, required } from '../validation/field-errors.ts'
+import { forbiddenField, goValue, immutable, invalidValue, notSupported, required } from '../validation/field-errors.ts'
+import { goJson } from '../validation/go-json.ts'
 import { type Draft, plainRow } from './row-parts.ts'
 
 const GROUP = resources.roles.group
@@ -40,7 +40,7 @@ function validateRule(rule: Rule, index: number, namespaced: boolean): FieldErro
   const at = `rules[${index}]`
   const { verbs, apiGroups = [], resources: named = [], resourceNames = [], nonResourceURLs = [] } = rule
   const errors: FieldError[] = []
-  if (!verbs?.length) errors.push(required(`${at}.verbs`, 'verbs must contain at least one value'))
+  if (!verbs?.length) errors.push(required(`${at}.verbs`))
   if (nonResourceURLs.length > 0) {
     const shown = goValue(nonResourceURLs)
     if (namespaced) {
@@ -90,7 +90,7 @@ function validateBinding({ roleRef, subjects }: Draft<BindingObject>, namespaced
     if (!name) errors.push(required(`subjects[${i}].name`))
     if (!SUBJECT_KINDS.includes(kind)) errors.push(notSupported(`subjects[${i}].kind`, kind, SUBJECT_KINDS))
     if (kind === 'ServiceAccount' && !namespace && !namespaced) errors.push(required(`subjects[${i}].namespace`))
-    if (kind !== 'ServiceAccount' && namespace) {
+    if ((kind === 'User' || kind === 'Group') && namespace) {
       errors.push(forbiddenField(`subjects[${i}].namespace`, `may not be set for ${kind}`))
     }
   }
@@ -99,8 +99,5 @@ function validateBinding({ roleRef, subjects }: Draft<BindingObject>, namespaced
 
 /** The role of a binding cannot be changed. Another role needs a new binding. */
 function validateBindingUpdate({ roleRef }: BindingObject, old: Stored<BindingObject>): FieldError[] {
-  if (isDeepStrictEqual(roleRef, old.roleRef)) return []
-  const { apiGroup = '', kind = '', name = '' }: Partial<BindingObject['roleRef']> = roleRef ?? {}
-  const shown = `rbac.RoleRef{APIGroup:"${apiGroup}", Kind:"${kind}", Name:"${name}"}`
-  return [invalidValue('roleRef', shown, 'cannot change roleRef')]
+  return immutable('roleRef', roleRef, old.roleRef, (value) => goJson('rbac/v1.RoleRef', value))
 }

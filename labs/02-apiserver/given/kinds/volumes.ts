@@ -22,7 +22,8 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { forbiddenField, immutable } from '../validation/field-errors.ts'
-import { type Draft, own, plainRow, rowWithStatus } from './row-parts.ts'
+import { withDiff } from '../validation/go-json.ts'
+import { type Draft, keepStatus, own, plainRow, rowWithStatus } from './row-parts.ts'
 
 export const storageRows: readonly KindRow[] = [
   rowWithStatus<PersistentVolume>(resources.persistentVolumes, {
@@ -35,7 +36,14 @@ export const storageRows: readonly KindRow[] = [
     returnsDeletedObject: true,
   }),
   rowWithStatus<PersistentVolumeClaim>(resources.persistentVolumeClaims, {
-    emptyStatus: { phase: 'Pending' },
+    prepareForCreate(claim) {
+      claim.status = { phase: 'Pending' }
+      copyDataSource(claim)
+    },
+    prepareForUpdate(claim, old) {
+      keepStatus(claim, old)
+      copyDataSource(claim)
+    },
     applyDefaults: applyClaimDefaults,
     validateUpdate: validateClaimUpdate,
     returnsDeletedObject: true,
@@ -49,25 +57,18 @@ export const storageRows: readonly KindRow[] = [
   }),
   plainRow(resources.csiNodes, {
     subresources: [own(resources.csiNodes, 'status')],
+    applyDefaults(node) {
+      node.status ??= {}
+    },
     allowUnconditionalUpdate: false,
     returnsDeletedObject: true,
   }),
   plainRow(resources.csiStorageCapacities, { allowUnconditionalUpdate: false }),
   plainRow<StorageClass>(resources.storageClasses, {
-    // Existing volumes were created with these fields, so they cannot change.
-    validateUpdate: (now, before) =>
-      (['parameters', 'provisioner', 'reclaimPolicy'] as const)
-        .filter((field) => !isDeepStrictEqual(now[field], before[field]))
-        .map((field) => forbiddenField(field, `updates to ${field} are forbidden.`)),
     returnsDeletedObject: true,
   }),
   rowWithStatus<VolumeAttachment>(resources.volumeAttachments, {
     emptyStatus: { attached: false },
-    // An attachment is a command for a driver, so its spec cannot change.
-    validateUpdate: (now, before) =>
-      isDeepStrictEqual(now.spec, before.spec)
-        ? []
-        : [{ reason: 'FieldValueInvalid', field: 'spec', message: 'Invalid value: field is immutable' }],
     allowUnconditionalUpdate: false,
     returnsDeletedObject: true,
   }),
@@ -79,13 +80,16 @@ function applyVolumeDefaults(volume: Draft<PersistentVolume>): void {
   if (spec?.capacity) spec.capacity = canonicalAmounts(spec.capacity)
 }
 
+/** Two names for one field, of which the second may name anything. */
+export function copyDataSource({ spec }: Draft<PersistentVolumeClaim>): void {
+  if (spec?.dataSource) spec.dataSourceRef ??= { ...spec.dataSource }
+  else if (spec?.dataSourceRef && !spec.dataSourceRef.namespace) spec.dataSource = { ...spec.dataSourceRef }
+}
+
 export function applyClaimDefaults(claim: Draft<PersistentVolumeClaim>): void {
   const { spec, status } = claim
   claim.status = { phase: 'Pending', ...status }
   if (!spec) return
-  // Two names for one field, of which the second may name anything.
-  if (spec.dataSource) spec.dataSourceRef ??= { ...spec.dataSource }
-  else if (spec.dataSourceRef && !spec.dataSourceRef.namespace) spec.dataSource = { ...spec.dataSourceRef }
   const { requests, limits } = spec.resources ?? {}
   spec.resources = definedOnly({
     limits: limits && canonicalAmounts(limits),
@@ -103,11 +107,14 @@ function validateClaimUpdate(claim: PersistentVolumeClaim, old: Stored<Persisten
   // A claim may get a volume later, and also a class, if it does not say "" (none).
   if (!before.volumeName) for (const spec of [now, before]) delete spec.volumeName
   if (before.storageClassName === undefined) delete now.storageClassName
+  const refusal = forbiddenField('spec', IMMUTABLE)
   const size = requestOf(claim)
   const sizeBefore = requestOf(old)
   const capacity = quantityValue(old.status?.capacity?.storage ?? 0)
   return [
-    ...(isDeepStrictEqual(now, before) ? [] : [forbiddenField('spec', IMMUTABLE)]),
+    ...(isDeepStrictEqual(now, before)
+      ? []
+      : [withDiff(refusal, 'core/v1.PersistentVolumeClaimSpec', old.spec, claim.spec)]),
     ...(classOf(claim) === undefined
       ? []
       : immutable(`metadata.annotations.${CLASS_ANNOTATION}`, classOf(claim), classOf(old))),

@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { applyDeploymentDefaults, validateDeployment, validateDeploymentUpdate } from '#apiserver/kinds/deployment.ts'
 import { validateSelectorAndTemplate } from '#apiserver/validation/template.ts'
 import type {
+  ApiObject,
   DaemonSet,
   Deployment,
   PersistentVolumeClaim,
@@ -17,14 +18,14 @@ import type {
   StatefulSetSpec,
 } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
-import { forbiddenField, invalidValue } from '../validation/field-errors.ts'
-import { dnsLabelProblem } from '../validation/names.ts'
+import { dnsLabel } from '../validation/checks.ts'
+import { addedErrors } from '../validation/field-checks.ts'
+import { validateStatefulSet } from '../validation/stateful-set.ts'
 import { keepStatus, own, rowWithStatus, scale } from './row-parts.ts'
 import { storedTemplate, withoutNullTime } from './stored-template.ts'
-import { applyClaimDefaults } from './volumes.ts'
+import { applyClaimDefaults, copyDataSource } from './volumes.ts'
 
 export const statefulSetRow = rowWithStatus<StatefulSet>(resources.statefulSets, {
   emptyStatus: { replicas: 0, availableReplicas: 0 },
@@ -32,19 +33,12 @@ export const statefulSetRow = rowWithStatus<StatefulSet>(resources.statefulSets,
   applyDefaults(draft) {
     if (draft.spec) draft.spec = withDefaults(draft.spec)
   },
-  validate: ({ spec }) => validateSelectorAndTemplate(spec?.selector, spec?.template, 'Always').filter(isAboutTemplate),
-  validateUpdate({ spec }, old) {
-    if (isDeepStrictEqual(immutableFields(spec), immutableFields(old.spec))) return []
-    const allowed = CHANGEABLE.map((field) => `'${field}'`)
-    const list = `${allowed.slice(0, -1).join(', ')} and ${allowed.at(-1)}`
-    return [forbiddenField('spec', `updates to statefulset spec for fields other than ${list} are forbidden`)]
+  validateCreate(set) {
+    // Its pods have their names from it, and are names in DNS.
+    return [...dnsLabel(set.metadata?.name, 'metadata.name', {}), ...validateStatefulSet(set as ApiObject)]
   },
-  // Its pods have their names from it, and are names in DNS.
-  validateCreate({ metadata }) {
-    const { name = '' } = metadata ?? {}
-    const problem = dnsLabelProblem(name)
-    return problem ? [invalidValue('metadata.name', JSON.stringify(name), problem)] : []
-  },
+  // Earlier versions have stored templates without checking them.
+  validateUpdate: (set, old) => addedErrors(validateStatefulSet, set as ApiObject, old as ApiObject),
   hasGeneration: true,
 })
 
@@ -65,26 +59,9 @@ function withDefaults(spec: StatefulSetSpec): StatefulSetSpec {
 function claimWithDefaults(template: PersistentVolumeClaim): PersistentVolumeClaim {
   const claim: PersistentVolumeClaim = { ...structuredClone(template), apiVersion: 'v1', kind: 'PersistentVolumeClaim' }
   applyClaimDefaults(claim)
+  copyDataSource(claim)
   claim.metadata ??= {}
   return claim
-}
-
-/** Upstream looks at the containers of the template only when a pod is made of it. */
-function isAboutTemplate({ field }: FieldError): boolean {
-  return !/^spec\.template\.spec\.(?!restartPolicy$)/.test(field)
-}
-
-const CHANGEABLE = [
-  'replicas',
-  'ordinals',
-  'template',
-  'updateStrategy',
-  'persistentVolumeClaimRetentionPolicy',
-  'minReadySeconds',
-]
-
-function immutableFields(spec: StatefulSetSpec | undefined): object {
-  return Object.fromEntries(Object.entries(spec ?? {}).filter(([field]) => !CHANGEABLE.includes(field)))
 }
 
 /** Deployments, ReplicaSets, and ReplicationControllers, which are older. */
@@ -164,7 +141,10 @@ export const daemonSetRow = rowWithStatus<DaemonSet>(resources.daemonSets, {
   hasGeneration: true,
 })
 
-function applyDaemonSetDefaults({ spec }: DaemonSet): void {
+function applyDaemonSetDefaults(draft: DaemonSet): void {
+  const { metadata, spec } = draft
+  // Like any default, the annotation belongs to the manager who creates the object.
+  if (!metadata?.annotations?.[TEMPLATE_GENERATION]) setTemplateGeneration(draft, 1)
   if (!spec) return
   const type = spec.updateStrategy?.type || 'RollingUpdate'
   const rollingUpdate = { maxUnavailable: 1, maxSurge: 0, ...spec.updateStrategy?.rollingUpdate }

@@ -107,15 +107,20 @@ function structOf(schemaName: string): Struct {
   return struct
 }
 
-/** The structs that Go writes in every object, and the lists whose items have owners of their own. */
-function emptyOf(schemaName: string): Record<string, unknown> {
-  const fields = schemaNamed(schemaName)?.fields ?? {}
+const ZEROS: Readonly<Record<string, unknown>> = { string: '', integer: 0, boolean: false }
+
+/** What Go writes in every object: structs, unset times and some zeros. Also the lists whose items have owners of their own. */
+export function emptyOf(schemaName: string): Record<string, unknown> {
+  if (schemaName === OBJECT_META) return {}
   const goFields = goFieldsOf(schemaName)
   return Object.fromEntries(
-    Object.entries(fields).flatMap(([name, { type, required }]): [string, unknown][] => {
-      if (type.startsWith('[]')) return required && goFields.get(name)?.ownership ? [[name, []]] : []
-      const isStruct = type.includes('.') && schemaNamed(type)?.type === 'object'
-      return isStruct && !goFields.get(name)?.isPointer ? [[name, emptyOf(type)]] : []
+    Object.entries(schemaNamed(schemaName)?.fields ?? {}).flatMap(([name, { type, required }]): [string, unknown][] => {
+      const { isPointer, isAlwaysWritten, ownership = '' } = goFields.get(name) ?? {}
+      if (isPointer) return []
+      if (type.startsWith('[]')) return required && ownership.startsWith('by:') ? [[name, []]] : []
+      if (type.endsWith('time')) return [[name, null]]
+      if (type in ZEROS) return isAlwaysWritten ? [[name, ZEROS[type]]] : []
+      return type.includes('.') && schemaNamed(type)?.type === 'object' ? [[name, emptyOf(type)]] : []
     }),
   )
 }

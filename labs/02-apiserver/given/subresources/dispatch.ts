@@ -21,6 +21,7 @@ import { getObject } from '../verbs/read.ts'
 import type { UpdateStrategy } from '../verbs/strategy.ts'
 import { matchNamespace } from '../verbs/target.ts'
 import { type NewObject, putObject, updateObject } from '../verbs/update.ts'
+import { completeBinding } from './bound-pod.ts'
 import { handleEviction } from './eviction.ts'
 import { handleScale } from './handle-scale.ts'
 import { kubeletStream } from './kubelet-stream.ts'
@@ -95,7 +96,7 @@ async function handleBinding(call: SubresourceCall): Promise<ApiResponse> {
     checkPreconditions({ uid: uid || undefined, resourceVersion: resourceVersion || undefined }, pod, target.row)
     const placed = bindPod(pod, binding, now)
     refuseBindingOfGated(pod)
-    return { draft: placed, warnings: [] }
+    return { draft: completeBinding(placed, binding), warnings: [] }
   }
   await updateObject(context, target, bound, options, bindingStrategy)
   return success(201)

@@ -57,7 +57,7 @@ export function kubeletOf(node: Node): { address: string; port: number } {
     const known = (node.status?.addresses ?? []).map((one) => `{${one.type} ${one.address}}`)
     throw internalError(`no preferred addresses found; known addresses: [${known.join(' ')}]`)
   }
-  return { address, port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port ?? KUBELET_PORT }
+  return { address, port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port || KUBELET_PORT }
 }
 
 export function internalIpOf({ status }: Node): string | undefined {

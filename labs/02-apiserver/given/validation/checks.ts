@@ -2,7 +2,6 @@
  * Checks of one field, from which the rules are made. A check gets the value, or undefined, the path of the field, and the
  * part that the field belongs to. Most accept undefined: whether a field is required is a check of its own.
  */
-import { isIP } from 'node:net'
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { duplicate, forbiddenField, invalidValue, notSupported, required, tooMany } from './field-errors.ts'
@@ -175,6 +174,12 @@ export const uniqueBy =
       .filter(([, item]) => !isMissing(item?.[field]))
       .map(([index, item]) => duplicate(`${path}[${index}].${field}`, JSON.stringify(item[field])))
 
+/** No two strings of a list may be equal. */
+export const uniqueItems: FieldCheck = (value, path) =>
+  repeatedItems(Array.isArray(value) ? value : [], (item) => item).map(([index, item]) =>
+    duplicate(`${path}[${index}]`, JSON.stringify(item)),
+  )
+
 /** Keys and values of a map of labels; the errors are those of the whole map. */
 export const labels: FieldCheck = (value, path) =>
   Object.entries((value ?? {}) as Record<string, string>).flatMap(([key, text]) =>
@@ -192,32 +197,20 @@ export const annotationKeys: FieldCheck = (value, path) =>
 
 const PERCENT = '[0-9]+%'
 
-/** As Go prints it. */
-export function goIntOrString(value: unknown): string {
-  const [type, number, text] = typeof value === 'number' ? [0, value, ''] : [1, 0, value]
-  return `intstr.IntOrString{Type:${type}, IntVal:${number}, StrVal:${JSON.stringify(text)}}`
-}
-
 /** A number of at least 0, or a percentage. */
 export const amountOrPercent: FieldCheck = (value, path) => {
   if (typeof value === 'number') return notBelowZero(value, path, {})
   if (typeof value !== 'string' || new RegExp(`^${PERCENT}$`).test(value)) return []
   const detail = `a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '${PERCENT}')`
-  return [invalidValue(path, goIntOrString(value), detail)]
+  return [invalidValue(path, JSON.stringify(value), detail)]
 }
 
 /** Like `amountOrPercent`, for a part of the pods. */
 export const share = all(amountOrPercent, (value, path) =>
   typeof value === 'string' && Number.parseInt(value, 10) > 100 && value.endsWith('%')
-    ? [invalidValue(path, goIntOrString(value), 'must not be greater than 100%')]
+    ? [invalidValue(path, JSON.stringify(value), 'must not be greater than 100%')]
     : [],
 )
-
-const isIpAddress = (text: string) => isIP(text) !== 0
-export const ipAddress: FieldCheck = (value, path) =>
-  typeof value === 'string' && !isIpAddress(value)
-    ? [invalidValue(path, JSON.stringify(value), 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')]
-    : []
 
 export const port: FieldCheck = (value, path) => {
   if (typeof value === 'number') return between(1, 65_535)(value, path, {})

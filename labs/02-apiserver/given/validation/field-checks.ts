@@ -7,31 +7,37 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { ApiObject, OwnerReference } from '#kit/api/objects.ts'
+import type { ApiObject, Node, OwnerReference } from '#kit/api/objects.ts'
 import { wordsOf } from '#kit/api/schemas/go-structs.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf, valueAt } from '../schemas/schemas.ts'
 import { type FieldCheck, type FieldChecks, wordOf } from './checks.ts'
-import { forbiddenField, goValue, immutable, invalidValue } from './field-errors.ts'
+import { forbiddenField, goValue, immutable, invalidValue, withoutValue } from './field-errors.ts'
+import { goJson, withDiff } from './go-json.ts'
 import { qualifiedNameProblem } from './names.ts'
 import { admissionChecks } from './rules/admission.ts'
+import { certificateVolumeChecks } from './rules/certificate-volumes.ts'
 import { claimChecks } from './rules/claims.ts'
 import { clusterChecks } from './rules/cluster.ts'
 import { containerChecks } from './rules/containers.ts'
 import { environmentChecks } from './rules/environment.ts'
+import { flowControlChecks } from './rules/flow-control.ts'
 import { indexedJobChecks } from './rules/indexed-jobs.ts'
 import { jobChecks } from './rules/jobs.ts'
 import { mountChecks } from './rules/mounts.ts'
 import { networkChecks } from './rules/network.ts'
 import { placementChecks } from './rules/placement.ts'
+import { podResourceChecks } from './rules/pod-resources.ts'
 import { podChecks } from './rules/pods.ts'
 import { resourceChecks } from './rules/resources.ts'
+import { restartChecks } from './rules/restarts.ts'
 import { securityChecks } from './rules/security.ts'
 import { selectorChecks } from './rules/selectors.ts'
 import { serviceChecks } from './rules/services.ts'
 import { storedOnlyChecks } from './rules/stored-only.ts'
 import { volumeChecks } from './rules/volumes.ts'
 import { workloadChecks } from './rules/workloads.ts'
+import { withTemplateOfPods } from './stateful-set.ts'
 
 /** Each table has the rules of one topic. A type can be in several. */
 const tables: readonly Readonly<Record<string, FieldChecks>>[] = [
@@ -40,10 +46,13 @@ const tables: readonly Readonly<Record<string, FieldChecks>>[] = [
   placementChecks,
   securityChecks,
   containerChecks,
+  restartChecks,
   environmentChecks,
   resourceChecks,
+  podResourceChecks,
   mountChecks,
   volumeChecks,
+  certificateVolumeChecks,
   workloadChecks,
   jobChecks,
   indexedJobChecks,
@@ -51,6 +60,7 @@ const tables: readonly Readonly<Record<string, FieldChecks>>[] = [
   networkChecks,
   claimChecks,
   clusterChecks,
+  flowControlChecks,
   admissionChecks,
   storedOnlyChecks,
 ]
@@ -62,14 +72,11 @@ interface Plan {
   readonly parts: readonly (readonly [field: string, schemaName: string, isRequired: boolean])[]
 }
 
-/** Upstream looks at these only when a pod or a claim is made of them. */
-const UNCHECKED = ['apps.v1.StatefulSetSpec.template', 'apps.v1.StatefulSetSpec.volumeClaimTemplates']
-
 const plans = new Map<string, Plan>()
 
 /** Status and most metadata have rules of their own. The object is in the version that is stored. */
 export function checkFields(object: ApiObject): FieldError[] {
-  const { status: _status, ...rest } = object
+  const { status: _status, ...rest } = withTemplateOfPods(object)
   const errors = checkMetadata(object)
   checkPart(rest, schemaNameOfObject(object), '', errors)
   return errors
@@ -145,7 +152,7 @@ function planOf(schemaName: string): Plan {
     parts: fields.flatMap(([field, { type, required = false }]) => {
       const item = type.replace(/^\[\]/, '')
       const isPart = item.includes('.') && !item.startsWith('map ') && schemaNamed(item)?.type === 'object'
-      const isSkipped = /\.(ObjectMeta|JSONSchemaProps)$/.test(item) || UNCHECKED.includes(`${shortName}.${field}`)
+      const isSkipped = /\.(ObjectMeta|JSONSchemaProps)$/.test(item)
       return isPart && !isSkipped ? [[field, item, (required || field === 'spec') && item === type] as const] : []
     }),
   }
@@ -199,6 +206,7 @@ const FIXED: Readonly<Record<string, readonly string[]>> = {
   'apps/v1 ControllerRevision': ['data'],
   'apps/v1 DaemonSet': ['spec.selector'],
   'apps/v1 ReplicaSet': ['spec.selector'],
+  'apps/v1 StatefulSet': ['spec.selector', 'spec.volumeClaimTemplates', 'spec.serviceName', 'spec.podManagementPolicy'],
   'batch/v1 Job': [
     'spec.selector',
     'spec.completionMode',
@@ -213,32 +221,51 @@ const FIXED: Readonly<Record<string, readonly string[]>> = {
   'scheduling.k8s.io/v1 PriorityClass': ['preemptionPolicy'],
   'storage.k8s.io/v1 CSIDriver': ['spec.attachRequired', 'spec.volumeLifecycleModes'],
   'storage.k8s.io/v1 CSIStorageCapacity': ['storageClassName', 'nodeTopology'],
-  'storage.k8s.io/v1 StorageClass': ['volumeBindingMode'],
+  'storage.k8s.io/v1 StorageClass': ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'],
+  'storage.k8s.io/v1 VolumeAttachment': ['spec'],
   'v1 PersistentVolume': ['spec.volumeMode'],
   'v1 Secret': ['type'],
 }
 
-/** Only a node without these values may get them. */
-const ONCE = { podCIDRs: 'podCIDR', providerID: 'providerID' } as const
+const NEVER_SHOWN = /(EndpointSlice|RuntimeClass|StorageClass|VolumeAttachment)$/
+
+/** The Go structs of those fixed fields that errors show in their internal form. */
+const STRUCTS: Readonly<Record<string, string>> = {
+  'spec.podFailurePolicy': 'batch/v1.PodFailurePolicy',
+  'spec.successPolicy': 'batch/v1.SuccessPolicy',
+  'spec.volumeClaimTemplates': '[]core/v1.PersistentVolumeClaim',
+}
 
 export function fixedFieldErrors(draft: ApiObject, old: ApiObject): readonly FieldError[] {
   const kind = `${draft.apiVersion} ${draft.kind}`
-  const errors = (FIXED[kind] ?? []).flatMap((path) => immutable(path, valueAt(draft, path), valueAt(old, path)))
-  if (kind === 'v1 Node') {
-    for (const [field, name] of Object.entries(ONCE)) {
-      const before = valueAt(old, `spec.${field}`)
-      if (!before || isDeepStrictEqual(before, valueAt(draft, `spec.${field}`))) continue
-      errors.push(forbiddenField(`spec.${field}`, `node updates may not change ${name} except from "" to valid`))
-    }
-  }
+  const errors = (FIXED[kind] ?? []).flatMap((path) => {
+    const struct = STRUCTS[path]
+    const show = (value: unknown) => (struct ? goJson(struct, value) : goValue(value))
+    return immutable(path, valueAt(draft, path), valueAt(old, path), NEVER_SHOWN.test(kind) ? withoutValue : show)
+  })
+  if (kind === 'v1 Node') errors.push(...nodeChangeErrors(draft as Node, old as Node))
   const affinity = kind === 'v1 PersistentVolume' && valueAt(old, 'spec.nodeAffinity')
   if (affinity && !isDeepStrictEqual(affinity, valueAt(draft, 'spec.nodeAffinity'))) {
-    const shown = JSON.stringify(valueAt(draft, 'spec.nodeAffinity') ?? 'null')
+    const shown = goJson('core/v1.VolumeNodeAffinity', valueAt(draft, 'spec.nodeAffinity'))
     errors.push(invalidValue('nodeAffinity', shown, 'field is immutable, except for updating from beta label to GA'))
   }
   if (kind === 'v1 PersistentVolume' && !isDeepStrictEqual(sourceOf(draft), sourceOf(old))) {
     const field = 'spec.persistentvolumesource'
-    errors.push(forbiddenField(field, `${field} is immutable after creation`))
+    const error = forbiddenField(field, `${field} is immutable after creation`)
+    errors.push(withDiff(error, 'core/v1.PersistentVolumeSource', old.spec, draft.spec))
+  }
+  return errors
+}
+
+/** Only a node without an address range or a provider's id may get one. */
+function nodeChangeErrors({ spec = {} }: Node, { spec: before = {} }: Node): FieldError[] {
+  const errors: FieldError[] = []
+  if (before.podCIDRs && !isDeepStrictEqual(before.podCIDRs, spec.podCIDRs)) {
+    errors.push(forbiddenField('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'))
+  }
+  if (before.providerID && before.providerID !== spec.providerID) {
+    const change = spec.providerID ? 'modified' : 'cleared'
+    errors.push(invalidValue('spec.providerID', withoutValue(), `field cannot be ${change} once set`))
   }
   return errors
 }

@@ -10,7 +10,7 @@ export function required(field: string, detail?: string): FieldError {
   return { reason: 'FieldValueRequired', field, message: `Required value${detail ? `: ${detail}` : ''}` }
 }
 
-/** `shown` is the value as Go would print it: strings quoted (see `goValue`). */
+/** `shown` is the value as JSON, so a string has quotation marks (see `goValue`). */
 export function invalidValue(field: string, shown: string, detail: string): FieldError {
   return { reason: 'FieldValueInvalid', field, message: `Invalid value: ${shown}: ${detail}` }
 }
@@ -54,30 +54,28 @@ export function notNegative(field: string, value: number | undefined): FieldErro
     : []
 }
 
-/** An error when a field that may not change has changed. */
-export function immutable(field: string, value: unknown, old: unknown): FieldError[] {
-  return isDeepStrictEqual(value, old)
-    ? []
-    : [invalidValue(field, value === undefined ? '"null"' : goValue(value), 'field is immutable')]
+/**
+ * An error when a field that may not change has changed.
+ *
+ * @param show returns the value for the message
+ */
+export function immutable(field: string, value: unknown, old: unknown, show = goValue): FieldError[] {
+  return isDeepStrictEqual(value, old) ? [] : [invalidValue(field, show(value), 'field is immutable')]
 }
 
-/** A value as Go's `%#v` prints it, as in upstream's messages. */
+/** For rules that upstream generates from the comments of its types. Their errors never show the value. */
+export const withoutValue = () => 'null'
+
+/** A value as upstream's messages show it: as JSON, in which Go sorts the keys of a map. */
 export function goValue(value: unknown): string {
-  if (Array.isArray(value)) return `[]string{${value.map(goValue).join(', ')}}`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
-  if ('matchLabels' in value || 'matchExpressions' in value) return goLabelSelector(value)
-  const entries = Object.keys(value).sort()
-  // Empty maps are not stored.
-  if (entries.length === 0) return 'map[string]string(nil)'
-  return `map[string]string{${entries.map((key) => `${JSON.stringify(key)}:${goValue((value as Record<string, unknown>)[key])}`).join(', ')}}`
+  const entries = Object.entries(value)
+  const isMapOfStrings = !Array.isArray(value) && entries.every(([, item]) => typeof item === 'string')
+  if (!isMapOfStrings) return JSON.stringify(value)
+  return JSON.stringify(value, Object.keys(value).sort())
 }
 
-function goLabelSelector({ matchLabels, matchExpressions }: { matchLabels?: unknown; matchExpressions?: unknown }) {
-  const labels = matchLabels === undefined ? 'map[string]string(nil)' : goValue(matchLabels)
-  const shown = ((matchExpressions ?? []) as { key: string; operator: string; values?: string[] }[]).map(
-    ({ key, operator, values }) =>
-      `v1.LabelSelectorRequirement{Key:${goValue(key)}, Operator:${goValue(operator)}, Values:${values ? goValue(values) : '[]string(nil)'}}`,
-  )
-  const expressions = matchExpressions === undefined ? '(nil)' : `{${shown.join(', ')}}`
-  return `v1.LabelSelector{MatchLabels:${labels}, MatchExpressions:[]v1.LabelSelectorRequirement${expressions}}`
+/** A list of strings in the syntax of Go, which a few messages have: `[]string{"a", "b"}`. */
+export function goStrings(strings: readonly string[]): string {
+  return `[]string{${strings.map((one) => JSON.stringify(one)).join(', ')}}`
 }

@@ -8,6 +8,8 @@ import { memoize } from '#kit/memoize.ts'
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`
+const UNDERSCORE_LABEL = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?'
+const UNDERSCORE_SUBDOMAIN = `${UNDERSCORE_LABEL}(\\.${UNDERSCORE_LABEL})*`
 const LABEL_1035 = '[a-z]([-a-z0-9]*[a-z0-9])?'
 const QUALIFIED = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'
 const LABEL_VALUE = `(${QUALIFIED})?`
@@ -26,7 +28,15 @@ export function subdomainProblem(name: string): string | undefined {
     : `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '${SUBDOMAIN}')`
 }
 
-/** Namespaces, containers, port names: one label of a DNS name, at most 63 characters. */
+/** Search domains of a pod, which may also have underscores. */
+export function underscoreSubdomainProblem(name: string): string | undefined {
+  if (name.length > 253) return 'must be no more than 253 characters'
+  return matchesWhole(UNDERSCORE_SUBDOMAIN, name)
+    ? undefined
+    : `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '${UNDERSCORE_SUBDOMAIN}')`
+}
+
+/** Namespaces, Services, containers, port names: one label of a DNS name, at most 63 characters. */
 export function dnsLabelProblem(name: string): string | undefined {
   if (name.length > 63) return 'must be no more than 63 characters'
   return matchesWhole(LABEL, name)
@@ -34,7 +44,7 @@ export function dnsLabelProblem(name: string): string | undefined {
     : `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '${LABEL}')`
 }
 
-/** Services: as a DNS label, but it must begin with a letter. */
+/** Names of custom kinds: as a DNS label, but it must begin with a letter. */
 export function dns1035LabelProblem(name: string): string | undefined {
   if (name.length > 63) return 'must be no more than 63 characters'
   return matchesWhole(LABEL_1035, name)

@@ -10,6 +10,7 @@ import { validateContainer, validatePodUpdate } from '#apiserver/validation/pod.
 import type { ApiObject, Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { duplicate, forbiddenField, goValue, invalidValue, notFoundValue } from './field-errors.ts'
+import { withDiff } from './go-json.ts'
 
 export function validatePodChanges(object: ApiObject, old: Stored<ApiObject>): readonly FieldError[] {
   const spec = (object as Pod).spec
@@ -31,13 +32,23 @@ export function validatePodChanges(object: ApiObject, old: Stored<ApiObject>): r
     delete rest[field]
     if (before[field] !== undefined) Object.assign(rest, { [field]: before[field] })
   }
-  return [...errors, ...validatePodUpdate({ ...object, spec: rest }, old)]
+  const others = validatePodUpdate({ ...object, spec: rest }, old)
+  return [...errors, ...others.map((error) => withDiff(error, 'core/v1.PodSpec', before, withoutAllowed(rest, before)))]
+}
+
+/** The new spec with the old values of the fields that may change. */
+function withoutAllowed(spec: PodSpec, before: PodSpec): object {
+  const [initContainers, containers] = (['initContainers', 'containers'] as const).map((list) =>
+    spec[list]?.map((container, i) => ({ ...container, image: before[list]?.[i]?.image })),
+  )
+  const { activeDeadlineSeconds, tolerations } = before
+  return { ...spec, initContainers, containers, activeDeadlineSeconds, tolerations }
 }
 
 function deadlineErrors({ activeDeadlineSeconds: now }: PodSpec, { activeDeadlineSeconds: before }: PodSpec) {
   const invalid = (shown: string, detail: string) => [invalidValue('spec.activeDeadlineSeconds', shown, detail)]
   if (before === undefined) return []
-  if (now === undefined) return invalid('"null"', 'must not update from a positive integer to nil value')
+  if (now === undefined) return invalid('null', 'must not update from a positive integer to nil value')
   return now > before ? invalid(String(now), 'must be less than or equal to previous value') : []
 }
 
@@ -60,7 +71,7 @@ function placementErrors(spec: PodSpec, before: PodSpec): FieldError[] {
   const { nodeSelector = {} } = spec
   const isNarrower = Object.entries(before.nodeSelector ?? {}).every(([key, value]) => nodeSelector[key] === value)
   return [
-    ...(isNarrower ? [] : [invalidValue('spec.nodeSelector', goValue(nodeSelector), detail)]),
+    ...(isNarrower ? [] : [invalidValue('spec.nodeSelector', goValue(spec.nodeSelector), detail)]),
     ...(narrowsAffinity(spec.affinity, before.affinity)
       ? []
       : [

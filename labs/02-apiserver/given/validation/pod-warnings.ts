@@ -7,6 +7,7 @@ import type { ApiObject, Container, PodSpec, PodTemplateSpec } from '#kit/api/ob
 import { isQuantity, parseQuantity } from '#kit/api/quantity.ts'
 import { valueAt } from '../schemas/schemas.ts'
 import { repeatedItems } from './checks.ts'
+import { labelValueProblem } from './names.ts'
 
 /** Where the template of a workload is. A pod is its own. */
 const TEMPLATES: Readonly<Record<string, string>> = {
@@ -45,7 +46,11 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
     (container.ports ?? []).map((port, i) => ({ ...port, at: `${at}.ports[${i}]` })),
   )
   return [
+    ...preferenceWarnings(affinity.nodeAffinity, `${path}.affinity.nodeAffinity`),
     ...selectorWarnings(topologySpreadConstraints, `${path}.topologySpreadConstraints`),
+    ...(spec.volumes ?? []).flatMap(({ gitRepo }, i) =>
+      gitRepo ? `${path}.volumes[${i}].gitRepo: deprecated in v1.11, and disabled by default in v1.33+` : [],
+    ),
     ...repeated(hostAliases.map(({ ip = '' }) => ip)).map(
       ([i, ip]) => `${path}.hostAliases[${i}].ip: duplicate ip ${JSON.stringify(ip)}`,
     ),
@@ -55,6 +60,10 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
     ...secrets.flatMap((name, i) => (name ? [] : [`${path}.imagePullSecrets[${i}].name: invalid empty name ""`])),
     ...containers.flatMap(([at, container]) => containerWarnings(container, at)),
     ...portWarnings(ports),
+    ...portNameWarnings(ports),
+    ...((spec.terminationGracePeriodSeconds ?? 0) < 0
+      ? [`${path}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`]
+      : []),
     ...(['podAffinity', 'podAntiAffinity'] as const).flatMap((kind) => {
       const { requiredDuringSchedulingIgnoredDuringExecution: required = [], ...others } = affinity[kind] ?? {}
       const preferred = others.preferredDuringSchedulingIgnoredDuringExecution ?? []
@@ -68,6 +77,19 @@ function warningsOf(spec: PodSpec | undefined, path: string): string[] {
   ]
 }
 
+/** A value that no label can have. In a required term, it is an error. */
+function preferenceWarnings(affinity: NonNullable<PodSpec['affinity']>['nodeAffinity'], path: string): string[] {
+  return (affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).flatMap(({ preference }, i) =>
+    (preference?.matchExpressions ?? []).flatMap(({ values = [] }, j) => {
+      const at = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${i}].preference.matchExpressions[${j}]`
+      return values.flatMap((value, k) => {
+        const problem = labelValueProblem(value)
+        return problem ? `${at}.values[${k}]: ${value} is invalid, ${problem}` : []
+      })
+    }),
+  )
+}
+
 type Port = NonNullable<Container['ports']>[number] & { readonly at: string }
 
 /** Compares each port with the first one that has its number and protocol. Two host ports may lead to one port. */
@@ -79,6 +101,16 @@ function portWarnings(ports: readonly Port[]): string[] {
     if (!first) firstPorts.set(key, port)
     const clash = first && clashOf(first, port)
     return clash ? `${port.at}: ${clash} port definition with ${first.at}` : []
+  })
+}
+
+/** Within one container, a repeated name is an error. */
+function portNameWarnings(ports: readonly Port[]): string[] {
+  const firstPlaces = new Map(ports.toReversed().map(({ name, at }) => [name, at]))
+  return ports.flatMap(({ name, at }) => {
+    const first = firstPlaces.get(name)
+    if (!name || first === at) return []
+    return `${at}: duplicate port name "${name}" with ${first}, services and probes that select ports by name will use ${first}`
   })
 }
 

@@ -50,7 +50,7 @@ export function validateResourceQuota({ spec = {} }: Pick<ResourceQuota, 'spec'>
 export function validateResourceQuotaUpdate(quota: Pick<ResourceQuota, 'spec'>, old: Pick<ResourceQuota, 'spec'>) {
   const scopes = ({ spec }: Pick<ResourceQuota, 'spec'>) => [...new Set(spec?.scopes ?? [])]
   const same = scopes(quota).sort().join() === scopes(old).sort().join()
-  return same ? [] : [invalidValue('spec.scopes', goScopes(scopes(quota)), 'field is immutable')]
+  return same ? [] : [invalidValue('spec.scopes', goValue(quota.spec?.scopes), 'field is immutable')]
 }
 
 function countProblems(field: string, name: string, amount: string): FieldError[] {
@@ -75,7 +75,7 @@ function amountProblems(field: string, amount: string, isWhole: boolean): FieldE
 }
 
 function scopeProblems({ scopes = [], hard = {} }: Quota): FieldError[] {
-  const invalid = (why: string) => invalidValue('spec.scopes', goScopes(scopes), why)
+  const invalid = (why: string) => invalidValue('spec.scopes', goValue(scopes), why)
   return [
     ...scopes.flatMap((scope) => [
       ...(BY_SCOPE.has(scope) ? [] : [invalid('unsupported scope')]),
@@ -98,7 +98,7 @@ function selectorProblems({ scopeSelector, scopes = [], hard = {} }: Quota): Fie
       ),
       ...operatorProblems(path, scopeName, operator, values),
     ]),
-    ...conflicts(expressions.map(({ scopeName }) => scopeName)).map((why) => invalidValue(path, goScopes(scopes), why)),
+    ...conflicts(expressions.map(({ scopeName }) => scopeName)).map((why) => invalidValue(path, goValue(scopes), why)),
   ]
 }
 
@@ -133,10 +133,6 @@ function conflicts(scopes: readonly string[]): string[] {
   )
 }
 
-function goScopes(scopes: readonly string[]): string {
-  return `[]core.ResourceQuotaScope{${scopes.map((scope) => JSON.stringify(scope)).join(', ')}}`
-}
-
 type Limit = NonNullable<LimitRange['spec']>['limits'][number]
 
 /** Its amounts must not contradict each other. */
@@ -155,7 +151,13 @@ function limitProblems(limit: Limit, path: string): FieldError[] {
   const problems = [
     ...(['Pod', 'Container', 'PersistentVolumeClaim'].includes(type) || type.includes('/')
       ? []
-      : [invalidValue(`${path}.type`, JSON.stringify(type), 'must be a standard limit type or fully qualified')]),
+      : [
+          invalidValue(
+            `${path}.type`,
+            JSON.stringify(type),
+            qualifiedNameProblem(type) ?? 'must be a standard limit type or fully qualified',
+          ),
+        ]),
     ...(['default', 'defaultRequest'] as const)
       .filter((part) => isPod && Object.keys(parts[part]).length > 0)
       .map((part) => forbiddenField(`${path}.${part}`, "may not be specified when `type` is 'Pod'")),

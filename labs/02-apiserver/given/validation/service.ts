@@ -3,10 +3,12 @@
  * ValidateServiceUpdate).
  */
 import { oneOf, portRange } from '#apiserver/validation/pod.ts'
-import { familyOf, parseIp } from '#kit/api/ip-address.ts'
+import { familyOf } from '#kit/api/ip-address.ts'
 import type { ApiObject, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
+import { ipAddress } from './addresses.ts'
 import { duplicate, forbiddenField, goValue, invalidValue, notSupported, required } from './field-errors.ts'
+import { goJson } from './go-json.ts'
 import { dnsLabelProblem } from './names.ts'
 
 /**
@@ -22,7 +24,7 @@ import { dnsLabelProblem } from './names.ts'
  */
 export function validateService(object: ApiObject): readonly FieldError[] {
   const { spec } = object as Service
-  if (!spec) return [required('spec')]
+  if (!spec) return [required('spec.ports')]
   const { ports = [], type, clusterIP, sessionAffinity } = spec
   const errors: FieldError[] = []
   if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') errors.push(required('spec.ports'))
@@ -41,7 +43,7 @@ export function validateService(object: ApiObject): readonly FieldError[] {
     if (typeof targetPort === 'number') errors.push(...portRange(`${path}.targetPort`, targetPort))
     if (nodePort) errors.push(...portRange(`${path}.nodePort`, nodePort))
     const number = `${port}/${protocol}`
-    if (numbers.has(number)) errors.push(duplicate(path, goValue({ port: String(port), protocol })))
+    if (numbers.has(number)) errors.push(duplicate(path, goJson('core/v1.ServicePort', { port, protocol })))
     numbers.add(number)
   }
   errors.push(...oneOf('spec.type', type, ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']))
@@ -89,8 +91,7 @@ export function validateServiceUpdate(object: ApiObject, old: Stored<ApiObject>)
   }
   const isBalancer = spec.type === 'LoadBalancer' && before.type === 'LoadBalancer'
   if (isBalancer && spec.loadBalancerClass !== before.loadBalancerClass) {
-    const shown = spec.loadBalancerClass === undefined ? '"null"' : goValue(spec.loadBalancerClass)
-    return [invalidValue('spec.loadBalancerClass', shown, 'may not change once set')]
+    return [invalidValue('spec.loadBalancerClass', goValue(spec.loadBalancerClass), 'may not change once set')]
   }
   return validateKeptAddresses(spec, before)
 }
@@ -116,11 +117,8 @@ export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
     return errors
   }
 
-  const malformed = [...clusterIPs.entries()].filter(([, ip]) => !parseIp(ip))
-  for (const [i, ip] of malformed) {
-    const problem = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'
-    errors.push(invalidValue(`spec.clusterIPs[${i}]`, goValue(ip), problem))
-  }
+  const malformed = clusterIPs.flatMap((ip, i) => ipAddress(ip, `spec.clusterIPs[${i}]`, {}))
+  errors.push(...malformed)
   if (clusterIPs.length > 2) wrongIps('may only hold up to 2 values')
   if (malformed.length > 0) return errors
   if (clusterIPs.length > 1 && new Set(clusterIPs.map(familyOf)).size === 1) {

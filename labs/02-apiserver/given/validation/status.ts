@@ -8,6 +8,7 @@ import { isIP } from 'node:net'
 import type { ApiObject, Namespace, Pod, Service } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { valueAt } from '../schemas/schemas.ts'
+import { ipAddress } from './addresses.ts'
 import {
   alike,
   all,
@@ -17,7 +18,6 @@ import {
   type FieldCheck,
   type FieldChecks,
   ifGiven,
-  ipAddress,
   needed,
   notBelowZero,
   qualifiedName,

@@ -77,7 +77,6 @@ export const WITHOUT_EFFECT: Readonly<Record<string, Readonly<Record<string, IsI
   // All pods use the same container runtime, however much isolation another handler promises.
   'node.v1.RuntimeClass': { handler: (value) => value !== 'runc' },
   'core.v1.NodeSpec': always('configSource'),
-  'coordination.v1.LeaseSpec': always('preferredHolder strategy'),
 }
 
 const FS_GROUP = 'securityContext.fsGroup for PersistentVolumes'

@@ -7,15 +7,16 @@
 
 import { toRfc3339 } from '#apiserver/deletion.ts'
 import { newMetadata } from '#apiserver/metadata.ts'
-import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, Pod, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { admit, approve, charge } from '../admission/chain.ts'
 import { alreadyExists, invalid } from '../errors.ts'
 import { applyDefaults } from '../kinds/defaults.ts'
+import { completePodResources } from '../kinds/pod-resources.ts'
 import type { FieldsEntry } from '../managed-fields/entries.ts'
 import { chooseServiceFamilies, showAddresses, storeNewService, takesAddresses } from '../services/service-writes.ts'
-import { newerValueWarnings } from '../validation/newer-fields.ts'
-import { podWarnings } from '../validation/pod-warnings.ts'
+import { warningsAbout } from '../validation/warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { decodeBody, toStorage } from './decode-body.ts'
 import { randomSuffix } from './random-suffix.ts'
@@ -79,11 +80,11 @@ export async function createDraft(
   // A webhook may have added fields that no client may set, or parts without their defaults.
   if (await admit(review, context.cluster)) prepareForCreate(row, draft, options)
   chooseServiceFamilies(context, row, draft)
+  if (row.resource === resources.pods) completePodResources(draft as Pod)
   const name = draft.metadata?.name ?? ''
   const errors = creationErrors(row, draft)
-  for (const warning of newerValueWarnings(errors)) options.warn?.(warning)
   if (errors.length > 0) throw invalid(row.resource, name, errors)
-  for (const warning of podWarnings(draft)) options.warn?.(warning)
+  for (const warning of warningsAbout(draft)) options.warn?.(warning)
   await approve(review, context.cluster)
   await charge(review, context.cluster, options.dryRun)
 

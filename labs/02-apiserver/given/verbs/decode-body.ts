@@ -3,8 +3,6 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { badRequest } from '../errors.ts'
-import { customKindOf } from '../kinds/custom-kind.ts'
-import { newerFieldWarnings } from '../validation/newer-fields.ts'
 import type { ApiContext } from './context.ts'
 import type { WriteOptions } from './write-options.ts'
 
@@ -39,7 +37,6 @@ export function decodeBody(
     )
   }
   const { object, unknownFields, typeProblem } = context.decode(kind, sent)
-  if (options.fieldValidation !== 'Ignore') warnOfNewerFields(kind, unknownFields, options.warn)
   const inVersion = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`
   if (typeProblem) throw badRequest(`${inVersion}: ${typeProblem}`)
   const duplicates = (options.duplicateFields ?? []).filter((field) => !unknownFields.includes(field))
@@ -56,10 +53,6 @@ export function decodeBody(
     draft: inOrder({ ...object, kind: kind.kind, apiVersion }),
     warnings: fieldValidation === 'Warn' ? [...duplicateKeys, ...problems] : [],
   }
-}
-
-export function warnOfNewerFields(kind: Kind, unknownFields: readonly string[], warn: WriteOptions['warn']): void {
-  if (!customKindOf(kind)) for (const warning of newerFieldWarnings(unknownFields)) warn?.(warning)
 }
 
 export function yamlErrors(errors: readonly string[]): string {

@@ -15,7 +15,7 @@ import { applyPatch, STRATEGIC_PATCH, unsupportedPatch } from '../patch/apply-pa
 import { invalidValue } from '../validation/field-errors.ts'
 import { type ApiContext, present, type Target, type Written } from './context.ts'
 import { createDraft } from './create.ts'
-import { decodeBody, toStorage, warnOfNewerFields, yamlErrors } from './decode-body.ts'
+import { decodeBody, toStorage, yamlErrors } from './decode-body.ts'
 import { mainStrategy, type UpdateStrategy } from './strategy.ts'
 import { checkName } from './target.ts'
 import { exists, type NewObject, updateObject } from './update.ts'
@@ -33,7 +33,7 @@ export async function patchObject(
 ): Promise<Written> {
   const { row } = target
   if (contentType === APPLY_PATCH) {
-    const configuration = readConfiguration(context, target, row.resource, patch, options.warn)
+    const configuration = readConfiguration(context, target, row.resource, patch)
     const { duplicateKeys = [], fieldValidation, warn } = options
     if (duplicateKeys.length > 0 && fieldValidation === 'Strict') {
       throw badRequest(`error strict decoding YAML: error converting YAML to JSON: ${yamlErrors(duplicateKeys)}`)
@@ -140,7 +140,6 @@ export function readConfiguration(
   { name }: Target,
   kind: Kind,
   body: unknown,
-  warn?: WriteOptions['warn'],
 ): Configuration {
   if (!isMap(body)) throw badRequest('error decoding YAML: the configuration must be an object')
   const sent = body as ApiObject
@@ -150,7 +149,6 @@ export function readConfiguration(
   if (sent.metadata?.managedFields) throw badRequest('metadata.managedFields must be nil')
   if (sent.metadata?.name) checkName(sent, { name })
   const { object, unknownFields, typeProblem } = context.decode(kind, sent, true)
-  warnOfNewerFields(kind, unknownFields, warn)
   const problems = unknownFields.map((field) => `.${field}: field not declared in schema`)
   if (typeProblem) problems.push(typeProblem)
   problems.push(...(customKindOf(kind)?.mistyped(object) ?? []))

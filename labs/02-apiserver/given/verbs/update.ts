@@ -22,8 +22,7 @@ import { applyDefaults } from '../kinds/defaults.ts'
 import type { FieldsEntry } from '../managed-fields/entries.ts'
 import { chooseServiceFamilies, showAddresses, takesAddresses, updateService } from '../services/service-writes.ts'
 import { goValue, invalidValue } from '../validation/field-errors.ts'
-import { newerValueWarnings } from '../validation/newer-fields.ts'
-import { podWarnings } from '../validation/pod-warnings.ts'
+import { warningsAbout } from '../validation/warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { createObject } from './create.ts'
 import { decodeBody, inOrder, toStorage } from './decode-body.ts'
@@ -179,11 +178,8 @@ async function prepareDraft(
   if (await admit(review, context.cluster)) draft = preparedAgain(draft, current, row, strategy)
   if (!strategy.subresource) chooseServiceFamilies(context, row, draft, current)
   const errors = updateErrors(row, strategy, draft, current, deletionErrors)
-  for (const warning of newerValueWarnings(errors)) options.warn?.(warning)
   if (errors.length > 0) throw invalid(row.resource, name, errors)
-  // A pod itself is updated by programs.
-  const isNew = draft.kind !== 'Pod' && draft.metadata?.generation !== current.metadata.generation
-  if (isNew && !strategy.subresource) for (const warning of podWarnings(draft)) options.warn?.(warning)
+  if (!strategy.subresource) for (const warning of warningsAbout(draft, current)) options.warn?.(warning)
   await approve({ ...review, draft }, context.cluster)
   return draft
 }

@@ -41,11 +41,9 @@ export function validateMetadata(object: ApiObject, nameFormat?: NameFormat): Fi
   if (Buffer.byteLength(Object.entries(annotations).flat().join('')) > ANNOTATIONS_MAX_BYTES) {
     errors.push(tooLong('metadata.annotations', ANNOTATIONS_MAX_BYTES))
   }
-  for (const owner of ownerReferences) {
+  for (const [i, owner] of ownerReferences.entries()) {
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
-      const word = field === 'apiVersion' ? 'version' : field
-      // Kubernetes does not say which of the owners it means.
-      if (!owner[field]) complain(`metadata.ownerReferences.${field}`, '', `${word} must not be empty`)
+      if (!owner[field]) errors.push(required(`metadata.ownerReferences[${i}].${field}`, 'must not be empty'))
     }
   }
   return errors
@@ -57,7 +55,7 @@ export function validateMetadata(object: ApiObject, nameFormat?: NameFormat): Fi
  * and one update may make several changes.
  *
  * There is at most one error, a `forbiddenField` for `metadata.finalizers`. It lists the finalizers at fault
- * (`goValue`): `no new finalizers can be added if the object is being deleted, found new finalizers []string{"y",
+ * (`goStrings`): `no new finalizers can be added if the object is being deleted, found new finalizers []string{"y",
  * "z"}`.
  *
  * @lab 2.5 Let a deletion come to an end

@@ -11,6 +11,7 @@ import type { Amounts } from '#kit/counting/amounts.ts'
 import { podAmounts } from '#kit/counting/pod-amounts.ts'
 import { forbidden } from '../../errors.ts'
 import { qosClass } from '../../kinds/pod.ts'
+import { completePodResources } from '../../kinds/pod-resources.ts'
 import type { AdmissionPlugin, AdmissionReview } from '../plugin.ts'
 
 export const limitRanger: AdmissionPlugin = {
@@ -45,7 +46,10 @@ export function checkLimits(review: AdmissionReview, limitRanges: readonly Limit
   const isResized = row.resource.kind === 'Pod' && subresource === 'resize'
   const isClaim = row.resource.kind === 'PersistentVolumeClaim' && subresource === ''
   const limits = limitRanges.flatMap(({ spec }) => spec?.limits ?? [])
-  if (isNewPod) for (const range of limitRanges) fillInPod(draft as Pod, range.spec?.limits ?? [])
+  if (isNewPod) {
+    for (const range of limitRanges) fillInPod(draft as Pod, range.spec?.limits ?? [])
+    completePodResources(draft as Pod)
+  }
   if (isNewPod || isResized)
     refuse(
       review,

@@ -6,6 +6,7 @@
  */
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { invalidValue, notSupported, required } from '../../validation/field-errors.ts'
+import { goJson } from '../../validation/go-json.ts'
 import type { VariableTypes } from '../cel/check-types.ts'
 import { typeOfExpression } from '../cel/programs.ts'
 import { typeOfSchema } from '../cel/schema-types.ts'
@@ -64,17 +65,6 @@ function problemsIn(expression: string, types: VariableTypes, result: string, wr
   }
 }
 
-/** As Go prints it. */
-function goRule({ rule, message, messageExpression, reason, fieldPath, optionalOldSelf }: ValidationRule): string {
-  const text = (value = '') => JSON.stringify(value)
-  const pointer = (type: string, value: unknown) => `(*${type})(${value === undefined ? 'nil' : text(String(value))})`
-  const fields = [
-    `Rule:${text(rule)}`,
-    `Message:${text(message)}`,
-    `MessageExpression:${text(messageExpression)}`,
-    `Reason:${pointer('apiextensions.FieldValueErrorReason', reason)}`,
-    `FieldPath:${text(fieldPath)}`,
-    `OptionalOldSelf:${pointer('bool', optionalOldSelf)}`,
-  ]
-  return `apiextensions.ValidationRule{${fields.join(', ')}}`
+function goRule(rule: ValidationRule): string {
+  return goJson('apiextensions/v1.ValidationRule', rule)
 }

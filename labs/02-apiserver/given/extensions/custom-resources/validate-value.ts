@@ -94,12 +94,21 @@ function numberErrors(value: number, schema: Schema, path: string): FieldError[]
   const isHigh = maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum)
   const isMultiple = !multipleOf || isMultipleOf(value, multipleOf)
   return [
+    ...rangeErrors(value, schema, path),
     ...(isMultiple ? [] : [wrong(path, value, `should be a multiple of ${multipleOf}`)]),
     ...(isHigh ? [wrong(path, value, `should be less than ${exclusiveMaximum ? '' : 'or equal to '}${maximum}`)] : []),
     ...(isLow
       ? [wrong(path, value, `should be greater than ${exclusiveMinimum ? '' : 'or equal to '}${minimum}`)]
       : []),
   ]
+}
+
+/** An integer must fit into its format. Upstream shows this error without a field. */
+function rangeErrors(value: number, { type, format }: Schema, path: string): FieldError[] {
+  if (type !== 'integer' || !Number.isInteger(value)) return []
+  const fits = format === 'int32' ? (value | 0) === value : Math.abs(value) <= 2 ** 63
+  const wanted = format === 'int32' || format === 'int64' ? `with format ${format}` : '(default format)'
+  return fits ? [] : [invalidValue('<nil>', '""', `Checked value must be of type integer ${wanted} in ${path}`)]
 }
 
 /**

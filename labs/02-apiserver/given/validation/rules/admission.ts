@@ -23,6 +23,7 @@ import {
 } from '../checks.ts'
 import { duplicate, goValue, invalidValue, notSupported, required } from '../field-errors.ts'
 import { subdomainProblem } from '../names.ts'
+import { kindName, servicePort } from './cluster.ts'
 
 /** A list in which "*" stands for everything. */
 const listOf =
@@ -55,7 +56,7 @@ const resourceNames: FieldCheck = (value, path) => {
 }
 
 const rule: FieldChecks = {
-  operations: all(listOf('operations'), each(wordOf(['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']))),
+  operations: all(listOf('operations', true), each(wordOf(['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']))),
   apiGroups: listOf('API groups', true),
   apiVersions: listOf('API versions'),
   resources: resourceNames,
@@ -153,8 +154,9 @@ export const admissionChecks: Readonly<Record<string, FieldChecks>> = {
     url,
   },
   'admissionregistration.v1.ServiceReference': {
-    name: needed('service name is required'),
-    namespace: needed('service namespace is required'),
+    name: needed(),
+    namespace: needed(),
+    port: servicePort,
     path: textThat((path) => (path.startsWith('/') ? undefined : "must start with a '/'")),
   },
   'admissionregistration.v1.RuleWithOperations': rule,
@@ -163,6 +165,7 @@ export const admissionChecks: Readonly<Record<string, FieldChecks>> = {
   'admissionregistration.v1.ValidatingAdmissionPolicySpec': {
     matchConstraints,
     matchConditions,
+    auditAnnotations: uniqueBy('key'),
     '': somethingToValidate,
   },
   'admissionregistration.v1.MutatingAdmissionPolicySpec': {
@@ -177,7 +180,8 @@ export const admissionChecks: Readonly<Record<string, FieldChecks>> = {
     jsonPatch: onlyWithType('JSONPatch'),
   },
   'admissionregistration.v1.MutatingAdmissionPolicyBindingSpec': { policyName: all(needed(), dnsSubdomain) },
-  'admissionregistration.v1.ParamKind': { apiVersion: needed(), kind: needed() },
+  'admissionregistration.v1.ParamKind': { apiVersion: needed(), kind: all(needed(), kindName) },
+  'admissionregistration.v1.AuditAnnotation': { key: all(needed(), qualifiedName) },
   'admissionregistration.v1.Variable': { name: needed('name is not specified') },
   'admissionregistration.v1.Validation': {
     message,
@@ -185,14 +189,10 @@ export const admissionChecks: Readonly<Record<string, FieldChecks>> = {
   },
   'admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec': {
     policyName: all(needed(), dnsSubdomain),
-    validationActions: all(
-      needed('at least one validation action is required'),
-      each(wordOf(['Audit', 'Deny', 'Warn'])),
-      actions,
-    ),
+    validationActions: all(needed(), each(wordOf(['Audit', 'Deny', 'Warn'])), actions),
   },
   'admissionregistration.v1.ParamRef': {
     '': eitherOf('name', 'selector', 'one of name or selector must be specified'),
-    parameterNotFoundAction: needed(),
+    parameterNotFoundAction: chosen(['Deny', 'Allow']),
   },
 }

@@ -11,7 +11,7 @@ import {
   withoutBacksteps,
   wordsOf,
 } from '../checks.ts'
-import { forbiddenField, invalidValue, notSupported, required } from '../field-errors.ts'
+import { forbiddenField, goValue, invalidValue, required } from '../field-errors.ts'
 import { extraTypeErrors } from './volumes.ts'
 
 type ClaimSpec = NonNullable<PersistentVolumeClaim['spec']>
@@ -55,8 +55,11 @@ const storage: FieldCheck = (value, path) => {
     : []
 }
 
-const onlyStorage: FieldCheck = (value, path) =>
-  Object.keys(value ?? {}).flatMap((name) => (name === 'storage' ? [] : [notSupported(path, name, ['storage'])]))
+const onlyStorage: FieldCheck = (value, path) => {
+  if (Object.keys(value ?? {}).join() === 'storage') return []
+  const message = `Unsupported value: ${goValue(value)}: supported values: "storage"`
+  return [{ reason: 'FieldValueNotSupported', field: path, message }]
+}
 
 const requestedStorage: FieldCheck = (value, path) =>
   needed()((value as ClaimSpec['resources'])?.requests?.storage, `${path}[storage]`, {})
@@ -77,7 +80,7 @@ const sameSource: FieldCheck = (value, path) => {
   const { dataSource: source, dataSourceRef: reference } = value as ClaimSpec
   const differs =
     source && reference && (['apiGroup', 'kind', 'name'] as const).some((at) => source[at] !== reference[at])
-  return differs ? [invalidValue(path, '"dataSource"', 'must match dataSourceRef')] : []
+  return differs ? [invalidValue(path, '{}', 'must match dataSourceRef')] : []
 }
 
 export const claimChecks: Readonly<Record<string, FieldChecks>> = {

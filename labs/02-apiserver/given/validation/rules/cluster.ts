@@ -1,4 +1,7 @@
 /** Storage, nodes and the like. Source: kubernetes `pkg/apis/{core,node,storage}/validation`. */
+
+import { familyOf } from '#kit/api/ip-address.ts'
+import { range } from '../addresses.ts'
 import {
   aboveZero,
   alike,
@@ -17,16 +20,17 @@ import {
   numberThat,
   orZero,
   qualifiedName,
-  requiredWordOf,
+  repeatedItems,
   textNeeded,
   textThat,
   uniqueBy,
+  uniqueItems,
   wordOf,
   wordsOf,
 } from '../checks.ts'
 import { duplicate, invalidValue, required } from '../field-errors.ts'
+import { goJson } from '../go-json.ts'
 import { dns1035LabelProblem, subdomainProblem } from '../names.ts'
-import { range } from './network.ts'
 import { labelKey } from './selectors.ts'
 
 /** Taints are a map of keys and effects. */
@@ -35,10 +39,11 @@ const taints: FieldCheck = (value, path) => {
   // Upstream shows them elsewhere.
   const at = path.replace('spec', 'metadata')
   return items.flatMap(({ key = '', value: text, effect }, i) => [
-    ...(key ? qualifiedName(key, `${at}[${i}].key`, {}) : []),
+    ...labelKey(key, `${at}[${i}].key`, {}),
+    ...chosen(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])(effect, `${at}[${i}].effect`, {}),
     ...labelValue(text, `${at}[${i}].value`, {}),
     ...(items.slice(0, i).some((other) => other.key === key && other.effect === effect)
-      ? [duplicate(`${at}[${i}]`, `${JSON.stringify(items[i])}: taints must be unique by key and effect pair`)]
+      ? [duplicate(`${at}[${i}]`, `${goJson('core/v1.Taint', items[i])}: taints must be unique by key and effect pair`)]
       : []),
   ])
 }
@@ -53,6 +58,22 @@ export const signerName: FieldCheck = (value, path) => {
     ? []
     : [invalidValue(path, JSON.stringify(value), detail)]
 }
+
+export const servicePort = numberThat(
+  (port) => port >= 1 && port <= 65_535,
+  'port is not valid: must be between 1 and 65535, inclusive',
+)
+
+const onePerFamily: FieldCheck = (value, path) =>
+  repeatedItems((value ?? []) as string[], familyOf).length > 0
+    ? [invalidValue(path, JSON.stringify(value), 'may specify no more than one CIDR for each IP family')]
+    : []
+
+const USAGES = (
+  'any,cert sign,client auth,code signing,content commitment,crl sign,data encipherment,decipher only,digital signature,' +
+  'email protection,encipher only,ipsec end system,ipsec tunnel,ipsec user,key agreement,key encipherment,microsoft sgc,' +
+  'netscape sgc,ocsp signing,s/mime,server auth,signing,timestamping'
+).split(',')
 
 const driverName = all(needed(), dnsSubdomain)
 const tenMinutes = numberThat((value) => value >= 600, 'may not specify a duration less than 10 minutes')
@@ -73,9 +94,10 @@ const DEFINITION = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.Cus
 export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
   'core.v1.LimitRangeSpec': { limits: uniqueBy('type') },
   // `validateResourceQuota` has upstream's own words for a wrong one.
-  'core.v1.ScopedResourceSelectorRequirement': { operator: () => [] },
-  'core.v1.NodeSpec': { taints, podCIDRs: each(range) },
-  'core.v1.Taint': { key: needed(), effect: requiredWordOf(['NoSchedule', 'PreferNoSchedule', 'NoExecute']) },
+  'core.v1.ScopedResourceSelectorRequirement': { operator: () => [], scopeName: () => [] },
+  'core.v1.NodeSpec': { taints, podCIDRs: all(each(range), onePerFamily) },
+  // `taints` checks it.
+  'core.v1.Taint': { effect: () => [] },
   'coordination.v1.LeaseSpec': { leaseDurationSeconds: aboveZero, leaseTransitions: notBelowZero },
   'node.v1.RuntimeClass': { handler: all(needed(), dnsLabel) },
   'node.v1.Scheduling': { nodeSelector: labels },
@@ -83,7 +105,8 @@ export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
     provisioner: all(needed(), qualifiedName),
     reclaimPolicy: wordOf(['Delete', 'Retain']),
   },
-  'core.v1.TopologySelectorLabelRequirement': { values: needed(), key: labelKey },
+  'core.v1.TopologySelectorLabelRequirement': { values: all(needed(), uniqueItems), key: labelKey },
+  'core.v1.TopologySelectorTerm': { matchLabelExpressions: uniqueBy('key') },
   'storage.v1.CSIDriverSpec': {
     volumeLifecycleModes: wordsOf(['Persistent', 'Ephemeral']),
     fsGroupPolicy: wordOf(['File', 'None', 'ReadWriteOnceWithFSType']),
@@ -91,7 +114,7 @@ export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
   },
   'storage.v1.TokenRequest': { expirationSeconds: tenMinutes },
   'storage.v1.CSINodeSpec': { drivers: uniqueBy('name') },
-  'storage.v1.CSINodeDriver': { name: driverName, nodeID: needed(), topologyKeys: each(qualifiedName) },
+  'storage.v1.CSINodeDriver': { name: driverName, nodeID: needed(), topologyKeys: all(each(labelKey), uniqueItems) },
   'storage.v1.VolumeNodeResources': { count: notBelowZero },
   'storage.v1.CSIStorageCapacity': { storageClassName: textNeeded(subdomainProblem) },
   'storage.v1.VolumeAttachmentSpec': { attacher: driverName, nodeName: textNeeded(subdomainProblem) },
@@ -105,7 +128,7 @@ export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
   },
   'certificates.v1.CertificateSigningRequestSpec': {
     signerName,
-    usages: needed(),
+    usages: all(needed(), each(wordOf(USAGES)), uniqueItems),
     expirationSeconds: numberThat(
       (value) => value >= 600,
       'may not specify a duration less than 600 seconds (10 minutes)',
@@ -120,6 +143,7 @@ export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
   },
   [`${DEFINITION}DefinitionNames`]: {
     ...alike('plural singular', all(needed(), textThat(dns1035LabelProblem))),
+    ...alike('shortNames categories', each(textNeeded(dns1035LabelProblem))),
     kind: all(needed(), kindName),
     listKind: all(needed(), kindName, notLikeKind),
   },
@@ -138,5 +162,6 @@ export const clusterChecks: Readonly<Record<string, FieldChecks>> = {
   'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.ServiceReference': {
     name: needed(),
     namespace: needed(),
+    port: servicePort,
   },
 }

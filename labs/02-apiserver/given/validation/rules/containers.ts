@@ -9,7 +9,6 @@ import {
   eachContainer,
   type FieldCheck,
   type FieldChecks,
-  forbidden,
   ifGiven,
   needed,
   notBelowZero,
@@ -61,14 +60,13 @@ function hostPortErrors(containers: readonly Container[], pathOf: (index: number
 
 const mainContainers: FieldCheck = (value, path, { hostNetwork }) => {
   const containers = (value ?? []) as Container[]
-  const ownErrors = containers.flatMap(({ restartPolicy, ports = [] }, i) => [
-    ...forbidden('may not be set for non-init containers')(restartPolicy, `${path}[${i}].restartPolicy`, {}),
-    ...ports.flatMap(({ hostPort, containerPort }, j) => {
+  const ownErrors = containers.flatMap(({ ports = [] }, i) =>
+    ports.flatMap(({ hostPort, containerPort }, j) => {
       const detail = 'must match `containerPort` when `hostNetwork` is true'
       const isMapped = hostNetwork && hostPort && hostPort !== containerPort
       return isMapped ? [invalidValue(`${path}[${i}].ports[${j}].hostPort`, String(hostPort), detail)] : []
     }),
-  ])
+  )
   return [...ownErrors, ...hostPortErrors(containers, (i) => `${path}[${i}]`)]
 }
 
@@ -80,18 +78,17 @@ const initContainer: FieldCheck = (value, path) => {
   )
   const detail = 'may not be set for init containers without restartPolicy=Always'
   return [
-    ...wordOf(['Always'])(container.restartPolicy, `${path}.restartPolicy`, {}),
     ...fields.map((field) => forbiddenField(`${path}.${field}`, detail)),
     ...hostPortErrors([container], () => path),
   ]
 }
 
 function sleepErrors({ lifecycle }: Container, path: string, { terminationGracePeriodSeconds: limit = 30 }: PodSpec) {
-  const detail = `must be greater than 0 and less than terminationGracePeriodSeconds (${limit}). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.`
+  const detail = `must be non-negative and less than terminationGracePeriodSeconds (${limit})`
   return (['postStart', 'preStop'] as const).flatMap((hook) => {
     const { sleep } = lifecycle?.[hook] ?? {}
     const seconds = sleep?.seconds ?? 0
-    const isWrong = sleep && (seconds <= 0 || seconds > limit)
+    const isWrong = sleep && (seconds < 0 || seconds > limit)
     return isWrong ? [invalidValue(`${path}.lifecycle.${hook}.sleep`, String(seconds), detail)] : []
   })
 }
@@ -112,8 +109,6 @@ export const containerChecks: Readonly<Record<string, FieldChecks>> = {
     '': eachContainer(sleepErrors),
   },
   'core.v1.Container': {
-    // The rule depends on the list that the container is in.
-    restartPolicy: () => [],
     ports: uniqueBy('name'),
     terminationMessagePolicy: wordOf(['File', 'FallbackToLogsOnError']),
     livenessProbe: succeedsOnce,

@@ -6,7 +6,9 @@ import type { EnvVar } from '#kit/api/objects.ts'
 import {
   all,
   atList,
+  dnsLabel,
   dnsSubdomain,
+  eachContainer,
   type FieldCheck,
   type FieldChecks,
   isMissing,
@@ -14,9 +16,10 @@ import {
   qualifiedName,
   textNeeded,
   textThat,
+  withoutBacksteps,
   wordOf,
 } from '../checks.ts'
-import { invalidValue, required } from '../field-errors.ts'
+import { invalidValue, notFoundValue, required } from '../field-errors.ts'
 import { configKeyProblem, subdomainProblem } from '../names.ts'
 
 const variableName = textThat((text) =>
@@ -84,7 +87,26 @@ const divisor: FieldCheck = (value = '0', path, { resource }) => {
   return [invalidValue(path, JSON.stringify(resource), detail)]
 }
 
+/** The file of a `fileKeyRef` is written by an init container, so it is in an `emptyDir`. KEP-3721. */
+const volumesOfFiles = eachContainer(({ env = [] }, path, { volumes = [] }) =>
+  env.flatMap(({ valueFrom }, i) => {
+    if (!valueFrom?.fileKeyRef) return []
+    const { volumeName = '' } = valueFrom.fileKeyRef
+    const at = `${path}.env[${i}].valueFrom.fileKeyRef.volumeName`
+    const volume = volumes.find(({ name }) => name === volumeName)
+    if (!volume) return [notFoundValue(at, volumeName)]
+    const detail = 'referenced volume must be of type emptyDir'
+    return volume.emptyDir ? [] : [invalidValue(at, JSON.stringify(volumeName), detail)]
+  }),
+)
+
 export const environmentChecks: Readonly<Record<string, FieldChecks>> = {
+  'core.v1.PodSpec': { '': volumesOfFiles },
+  'core.v1.FileKeySelector': {
+    key: all(needed(), variableName),
+    volumeName: all(needed(), dnsLabel),
+    path: all(needed(), withoutBacksteps),
+  },
   'core.v1.EnvVar': { name: variableName, valueFrom: valueOrSource },
   'core.v1.EnvFromSource': {
     prefix: variableName,
@@ -92,8 +114,8 @@ export const environmentChecks: Readonly<Record<string, FieldChecks>> = {
   },
   'core.v1.EnvVarSource': {
     '': oneOfFields(
-      ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef'],
-      'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`',
+      ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef', 'fileKeyRef'],
+      'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`',
     ),
     fieldRef: podField([
       'metadata.name',

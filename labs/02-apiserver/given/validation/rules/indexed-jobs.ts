@@ -6,6 +6,7 @@ import type { Job } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { all, anyOf, type FieldCheck, type FieldChecks, needed, notBelowZero } from '../checks.ts'
 import { invalidValue, required } from '../field-errors.ts'
+import { goJson } from '../go-json.ts'
 import { dnsLabelProblem } from '../names.ts'
 
 type JobSpec = NonNullable<Job['spec']>
@@ -17,7 +18,11 @@ const indexes: FieldCheck = (value, path) => {
   const spec = value as JobSpec
   const { completionMode, completions, parallelism = 0, backoffLimitPerIndex, maxFailedIndexes } = spec
   const invalid = (field: keyof JobSpec, detail: string) =>
-    invalidValue(`${path}.${field}`, JSON.stringify(spec[field]), detail)
+    invalidValue(
+      `${path}.${field}`,
+      goJson(field === 'successPolicy' ? 'batch/v1.SuccessPolicy' : 'int32', spec[field]),
+      detail,
+    )
   if (completionMode !== 'Indexed') {
     const fields = (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const).filter(
       (field) => spec[field] !== undefined,

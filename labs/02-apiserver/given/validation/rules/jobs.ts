@@ -35,13 +35,13 @@ const failureRule: FieldCheck = (value, path) => {
 
 const exitCodes: FieldCheck = (value, path, { operator }) => {
   const codes = (value ?? []) as number[]
-  if (codes.length === 0) return [invalidValue(path, '[]int32(nil)', 'at least one value is required')]
+  if (codes.length === 0) return [invalidValue(path, 'null', 'at least one value is required')]
   const isOrdered = codes.every((code, i) => code >= (codes[i - 1] ?? code))
   const success = operator === 'In' ? codes.indexOf(0) : -1
   return [
     ...repeatedItems(codes, (code) => code).map(([i, code]) => duplicate(`${path}[${i}]`, String(code))),
     ...(success === -1 ? [] : [invalidValue(`${path}[${success}]`, '0', 'must not be 0 for the In operator')]),
-    ...(isOrdered ? [] : [invalidValue(path, `[]int32{${codes.join(', ')}}`, 'must be ordered')]),
+    ...(isOrdered ? [] : [invalidValue(path, goValue(codes), 'must be ordered')]),
   ]
 }
 

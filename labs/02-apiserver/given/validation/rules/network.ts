@@ -1,6 +1,7 @@
 /** Endpoints, Ingresses and network policies. Source: kubernetes `pkg/apis/{core,discovery,networking}/validation`. */
 import { isIP } from 'node:net'
-import { parseCidr } from '#kit/api/ip-address.ts'
+import { familyOf, parseCidr } from '#kit/api/ip-address.ts'
+import { addressProblem, ipAddress, range } from '../addresses.ts'
 import {
   all,
   anyOf,
@@ -13,7 +14,6 @@ import {
   type FieldCheck,
   type FieldChecks,
   ifGiven,
-  ipAddress,
   isMissing,
   labelValue,
   needed,
@@ -25,18 +25,9 @@ import {
   wordOf,
 } from '../checks.ts'
 import { forbiddenField, invalidValue, notSupported, required } from '../field-errors.ts'
-import { dns1035LabelProblem, subdomainProblem } from '../names.ts'
+import { subdomainProblem } from '../names.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP']
-
-/** An address, and how many of its bits count. */
-export const range: FieldCheck = (value, path) => {
-  const [address = '', bits = '', ...more] = String(value ?? '').split('/')
-  const most = isIP(address) === 4 ? 32 : 128
-  const isRange = isIP(address) !== 0 && /^\d{1,3}$/.test(bits) && Number(bits) <= most && more.length === 0
-  const detail = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'
-  return isRange ? [] : [invalidValue(path, JSON.stringify(value ?? ''), detail)]
-}
 
 /** The addresses of a slice are all of one type. */
 const endpointAddresses: FieldCheck = (value, path, { addressType }) =>
@@ -45,9 +36,9 @@ const endpointAddresses: FieldCheck = (value, path, { addressType }) =>
       const at = `${path}[${i}].addresses[${j}]`
       if (addressType === 'FQDN') return textNeeded(subdomainProblem)(one, at, {})
       if (addressType !== 'IPv4' && addressType !== 'IPv6') return []
-      const isRight = `IPv${isIP(one)}` === addressType
-      const details = [`must be a valid ${addressType} address`, ...(isIP(one) ? [] : ['must be a valid IP address'])]
-      return isRight ? [] : details.map((detail) => invalidValue(at, JSON.stringify(one), detail))
+      const isOfOtherFamily = familyOf(one) !== addressType
+      const problem = addressProblem(one) ?? (isOfOtherFamily && `must be an ${addressType} address`)
+      return problem ? [invalidValue(at, JSON.stringify(one), problem)] : []
     }),
   )
 
@@ -70,7 +61,7 @@ const backend: FieldCheck = (value, path) => {
 const rulesOrBackend: FieldCheck = (value, path) => {
   const { rules, defaultBackend } = value as Record<string, unknown>
   if (!isMissing(rules) || defaultBackend) return []
-  return [invalidValue(path, '[]networking.IngressRule(nil)', 'either `defaultBackend` or `rules` must be specified')]
+  return [invalidValue(path, 'null', 'either `defaultBackend` or `rules` must be specified')]
 }
 
 const absolutePath: FieldCheck = (value, path, { pathType }) => {
@@ -105,10 +96,7 @@ const lastPort: FieldCheck = (value, path, { port: first }) => {
 
 const policyTypes: FieldCheck = (value, path) => {
   const types = (value ?? []) as string[]
-  if (types.length > 2) {
-    const shown = `[]networking.PolicyType{${types.map((type) => JSON.stringify(type)).join(', ')}}`
-    return [invalidValue(path, shown, 'may not specify more than two policyTypes')]
-  }
+  if (types.length > 2) return [invalidValue(path, JSON.stringify(types), 'may not specify more than two policyTypes')]
   return each(wordOf(['Ingress', 'Egress']))(value, path, {})
 }
 
@@ -148,11 +136,12 @@ export const networkChecks: Readonly<Record<string, FieldChecks>> = {
     endpoints: endpointAddresses,
   },
   'discovery.v1.Endpoint': {
-    addresses: needed('must contain at least 1 address'),
+    addresses: needed(),
     hostname: dnsLabel,
     nodeName: dnsSubdomain,
   },
-  'discovery.v1.EndpointHints': { forZones: uniqueBy('name') },
+  'discovery.v1.EndpointHints': { forZones: uniqueBy('name'), forNodes: uniqueBy('name') },
+  'discovery.v1.ForNode': { name: dnsSubdomain },
   'discovery.v1.ForZone': { name: labelValue },
   'discovery.v1.EndpointPort': { name: dnsLabel },
   'networking.v1.IngressSpec': { ingressClassName: dnsSubdomain, '': rulesOrBackend },
@@ -162,7 +151,7 @@ export const networkChecks: Readonly<Record<string, FieldChecks>> = {
     path: absolutePath,
   },
   'networking.v1.IngressBackend': { '': backend },
-  'networking.v1.IngressServiceBackend': { name: all(needed(), textThat(dns1035LabelProblem)) },
+  'networking.v1.IngressServiceBackend': { name: all(needed(), dnsLabel) },
   'networking.v1.ServiceBackendPort': {
     name: ifGiven(portName),
     number: ifGiven(port),
@@ -180,8 +169,8 @@ export const networkChecks: Readonly<Record<string, FieldChecks>> = {
   'networking.v1.IngressClassSpec': { controller: all(needed(), domainPrefixedPath) },
   'networking.v1.IngressClassParametersReference': {
     apiGroup: dnsSubdomain,
-    kind: needed('kind is required'),
-    name: needed('name is required'),
+    kind: needed(),
+    name: needed(),
     scope: wordOf(['Cluster', 'Namespace']),
     namespace: all(dnsLabel, namespaceOfScope),
   },
@@ -197,5 +186,8 @@ export const networkChecks: Readonly<Record<string, FieldChecks>> = {
   'rbac.v1.AggregationRule': {
     clusterRoleSelectors: needed('at least one clusterRoleSelector required if aggregationRule is non-nil'),
   },
-  'rbac.v1.Subject': { apiGroup: subjectGroup },
+  'rbac.v1.Subject': {
+    apiGroup: subjectGroup,
+    name: (value, path, part) => (part.kind === 'ServiceAccount' ? dnsSubdomain(value, path, part) : []),
+  },
 }

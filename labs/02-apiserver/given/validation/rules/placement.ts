@@ -84,14 +84,12 @@ function keysInBoth(value: unknown, path: string, others: readonly string[], fie
   )(value, path, {})
 }
 
-const notInSelector: FieldCheck = (value, path, { labelSelector }) => {
+/** A new pod has got one requirement for each of these keys. Another one for the same key is a mistake. */
+const notInSelector: FieldCheck = (_value, path, { labelSelector, matchLabelKeys }) => {
   const { matchLabels = {}, matchExpressions = [] } = (labelSelector ?? {}) as LabelSelector
-  return keysInBoth(
-    value,
-    path,
-    [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)],
-    'labelSelector',
-  )
+  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)]
+  const repeated = repeatedItems(keys, (key) => key).map(([, key]) => key)
+  return keysInBoth(matchLabelKeys, path, repeated, 'labelSelector')
 }
 
 const notMismatched: FieldCheck = (value, path, { mismatchLabelKeys = [] }) =>
@@ -125,6 +123,7 @@ export const placementChecks: Readonly<Record<string, FieldChecks>> = {
     namespaces,
     matchLabelKeys: all(addedKeys, notMismatched),
     mismatchLabelKeys: addedKeys,
+    '': notInSelector,
   },
   'core.v1.Toleration': { key: qualifiedName, operator: tolerationOperator, effect },
   'core.v1.TopologySpreadConstraint': {
@@ -132,6 +131,7 @@ export const placementChecks: Readonly<Record<string, FieldChecks>> = {
     topologyKey: needed('can not be empty'),
     whenUnsatisfiable: requiredWordOf(['DoNotSchedule', 'ScheduleAnyway']),
     minDomains: all(positive, onlyWithDoNotSchedule),
-    matchLabelKeys: all(addedKeys, notInSelector),
+    matchLabelKeys: addedKeys,
+    '': notInSelector,
   },
 }

@@ -2,6 +2,7 @@
 
 import type { PodTemplateSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
+import { ipAddress } from '../addresses.ts'
 import {
   alike,
   all,
@@ -14,14 +15,13 @@ import {
   type FieldCheck,
   type FieldChecks,
   forbidden,
-  ipAddress,
   labels,
   MAX_INT32,
   needed,
   textNeeded,
 } from '../checks.ts'
-import { goValue, invalidValue, required } from '../field-errors.ts'
-import { subdomainProblem } from '../names.ts'
+import { forbiddenField, goValue, invalidValue, required, tooLong } from '../field-errors.ts'
+import { subdomainProblem, underscoreSubdomainProblem } from '../names.ts'
 import { APP_ARMOR_PREFIX, MIRROR_ANNOTATION } from '../pod-annotations.ts'
 import { labelKey } from './selectors.ts'
 
@@ -43,7 +43,21 @@ const atMostEntries =
       ? [invalidValue(path, goValue(value), `must not have more than ${limit} ${what}`)]
       : []
 
-const searchDomain = textNeeded((text) => subdomainProblem(text.replace(/\.$/, '')))
+/** Resolvers also accept "." and names with underscores, such as "_tcp.example.com". KEP-4427. */
+const searchDomain = textNeeded((text) =>
+  text === '.' ? undefined : underscoreSubdomainProblem(text.replace(/\.$/, '')),
+)
+
+/** The kernel has room for 64 bytes of a host name. KEP-4762. */
+const hostnameOverride: FieldCheck = (value, path, spec) => {
+  if (typeof value !== 'string') return []
+  const conflicts = ['setHostnameAsFQDN', 'hostNetwork'].filter((field) => spec[field])
+  return [
+    ...conflicts.map((field) => forbiddenField(path, `may not be specified when ${field} is true`)),
+    ...(value.length > 64 ? [tooLong(path, 64)] : []),
+    ...textNeeded(subdomainProblem)(value, path, spec),
+  ]
+}
 
 /** The annotations that Kubernetes itself reads. */
 export function knownAnnotationErrors({ metadata, spec }: PodTemplateSpec, path: string): FieldError[] {
@@ -96,6 +110,7 @@ export const podChecks: Readonly<Record<string, FieldChecks>> = {
     ...alike('serviceAccountName runtimeClassName', dnsSubdomain),
     activeDeadlineSeconds: between(1, MAX_INT32),
     dnsConfig,
+    hostnameOverride,
   },
   'core.v1.PodDNSConfig': {
     nameservers: all(atMostEntries(3, 'nameservers'), each(ipAddress)),

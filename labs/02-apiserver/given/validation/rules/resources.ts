@@ -13,14 +13,14 @@ import { qualifiedNameProblem } from '../names.ts'
 type Amounts = Readonly<Record<string, string>>
 
 const HUGE_PAGES = 'hugepages-'
-const isHugePages = (name: string) => name.startsWith(HUGE_PAGES)
+export const isHugePages = (name: string) => name.startsWith(HUGE_PAGES)
 
 /** A resource that Kubernetes does not know itself, such as "example.com/card". It is counted in whole pieces. */
 const isExtended = (name: string) => name.includes('/') && !name.includes('kubernetes.io/')
 
 const nanosOf = (amount: string) => (isQuantity(amount) ? parseQuantity(amount).nanos : 0n)
 
-function nameProblem(name: string): string | undefined {
+export function resourceNameProblem(name: string): string | undefined {
   if (name.includes('/')) {
     const isQuotaName = isExtended(name) && name.startsWith('requests.')
     return qualifiedNameProblem(name) ?? (isQuotaName ? "doesn't follow extended resource name standard" : undefined)
@@ -40,8 +40,8 @@ function amountProblem(name: string, amount: string): string | undefined {
 
 function amountErrors(amounts: Amounts, path: string): FieldError[] {
   return Object.entries(amounts).flatMap(([name, amount]) => {
-    const ofName = nameProblem(name)
-    if (ofName) return [invalidValue(`${path}[${name}]`, name, ofName)]
+    const ofName = resourceNameProblem(name)
+    if (ofName) return [invalidValue(`${path}[${name}]`, JSON.stringify(name), ofName)]
     const ofAmount = amountProblem(name, amount)
     return ofAmount ? [invalidValue(`${path}[${name}]`, JSON.stringify(amount), ofAmount)] : []
   })
@@ -60,7 +60,7 @@ function overcommitErrors(limits: Amounts, requests: Amounts, path: string): Fie
   })
 }
 
-const resources: FieldCheck = (value, path) => {
+export const resources: FieldCheck = (value, path) => {
   const { limits = {}, requests = {} } = (value as Container['resources']) ?? {}
   const names = Object.keys({ ...limits, ...requests })
   const hasOnlyPages = names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory')

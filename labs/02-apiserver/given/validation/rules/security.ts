@@ -10,6 +10,7 @@ import {
   eachContainer,
   type FieldCheck,
   type FieldChecks,
+  forbidden,
   isMissing,
   needed,
   relativePath,
@@ -19,6 +20,7 @@ import {
   wordOf,
 } from '../checks.ts'
 import { forbiddenField, invalidValue, required } from '../field-errors.ts'
+import { goJson } from '../go-json.ts'
 
 const SYSCTL = '([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?'
 const sysctlName = textThat((text) =>
@@ -42,13 +44,35 @@ const hostNamespaces: FieldCheck = (value, path) => {
   )
   if (!spec.hostPID || !spec.shareProcessNamespace) return sysctlErrors
   const detail = 'ShareProcessNamespace and HostPID cannot both be enabled'
-  return [...sysctlErrors, invalidValue(`${at}.shareProcessNamespace`, 'true', detail)]
+  return [...sysctlErrors, invalidValue(`${path}.shareProcessNamespace`, 'true', detail)]
+}
+
+/** A pod with users of its own cannot share other namespaces with its node. Only such a pod may see all of `/proc`. */
+const userNamespace: FieldCheck = (value, path) => {
+  const spec = value as PodSpec
+  const hasOwnUsers = spec.hostUsers === false
+  const detail = 'when `hostUsers` is false'
+  const shared = Object.entries({ hostNetwork: spec.hostNetwork, HostPID: spec.hostPID, HostIPC: spec.hostIPC })
+  const inContainers = eachContainer(({ securityContext, volumeDevices }, at) => {
+    if (hasOwnUsers) return forbidden(detail)(volumeDevices, `${at}.volumeDevices`, {})
+    if (securityContext?.procMount !== 'Unmasked') return []
+    const field = `${at}.securityContext.procMount`
+    return [invalidValue(field, '"Unmasked"', '`hostUsers` must be false to use `Unmasked`')]
+  })
+  return [
+    ...shared.filter(([, isSet]) => hasOwnUsers && isSet).map(([field]) => forbiddenField(`${path}.${field}`, detail)),
+    ...inContainers(spec, path, {}),
+  ]
 }
 
 const escalation: FieldCheck = (value, path) => {
   const { allowPrivilegeEscalation, privileged, capabilities } = value as NonNullable<Container['securityContext']>
   const conflict = (other: string) => [
-    invalidValue(path, JSON.stringify(value), `cannot set \`allowPrivilegeEscalation\` to false and ${other}`),
+    invalidValue(
+      path,
+      goJson('core/v1.SecurityContext', value),
+      `cannot set \`allowPrivilegeEscalation\` to false and ${other}`,
+    ),
   ]
   if (allowPrivilegeEscalation !== false) return []
   if (privileged) return conflict('`privileged` to true')
@@ -59,10 +83,12 @@ const escalation: FieldCheck = (value, path) => {
 function profile(field: string, title: string, name: FieldCheck): FieldChecks {
   return {
     type: chosen(['Localhost', 'RuntimeDefault', 'Unconfined'], `type is required when ${field} is set`),
-    localhostProfile(value, path, { type }) {
+    localhostProfile(value, path, part) {
+      const { type } = part
+      const shown = field === 'seccompProfile' ? goJson('core/v1.SeccompProfile', part) : JSON.stringify(value)
       const when = `when ${title} type is Localhost`
       if (type === 'Localhost') return all(needed(`must be set ${when}`), name)(value, path, {})
-      return value === undefined ? [] : [invalidValue(path, JSON.stringify(value), `can only be set ${when}`)]
+      return value === undefined ? [] : [invalidValue(path, shown, `can only be set ${when}`)]
     },
   }
 }
@@ -77,12 +103,15 @@ const LINUX_ONLY = [
   'fsGroup',
   'fsGroupChangePolicy',
   'privileged',
+  'procMount',
   'readOnlyRootFilesystem',
   'runAsGroup',
   'runAsUser',
   'seLinuxOptions',
   'seccompProfile',
   'supplementalGroups',
+  'supplementalGroupsPolicy',
+  'seLinuxChangePolicy',
   'sysctls',
 ]
 
@@ -91,7 +120,7 @@ const operatingSystem: FieldCheck = (value, path) => {
   const spec = value as PodSpec
   if (!spec.os) return []
   const { name } = spec.os
-  if (!name) return [required(`${path}.os.name`, 'cannot be empty')]
+  if (!name) return [required(`${path}.os.name`)]
   if (name !== 'linux' && name !== 'windows') return wordOf(['linux', 'windows'])(name, `${path}.os`, {})
   const isLinux = name === 'linux'
   const detail = isLinux ? 'windows options cannot be set for a linux pod' : 'cannot be set for a windows pod'
@@ -102,14 +131,14 @@ const operatingSystem: FieldCheck = (value, path) => {
   const inContext = ({ securityContext }: PodSpec | Container, at: string) =>
     errorsIn(securityContext, `${at}.securityContext`, isLinux ? ['windowsOptions'] : LINUX_ONLY)
   return [
-    ...errorsIn(spec, path, isLinux ? [] : ['hostPID', 'hostIPC', 'shareProcessNamespace']),
+    ...errorsIn(spec, path, isLinux ? [] : ['hostPID', 'hostIPC', 'hostUsers', 'shareProcessNamespace']),
     ...inContext(spec, path),
     ...eachContainer(inContext)(spec, path, {}),
   ]
 }
 
 export const securityChecks: Readonly<Record<string, FieldChecks>> = {
-  'core.v1.PodSpec': { '': all(hostNamespaces, operatingSystem) },
+  'core.v1.PodSpec': { '': all(hostNamespaces, userNamespace, operatingSystem) },
   'core.v1.PodSecurityContext': {
     runAsUser: userId,
     runAsGroup: userId,
@@ -117,8 +146,7 @@ export const securityChecks: Readonly<Record<string, FieldChecks>> = {
     supplementalGroups: each(userId),
     sysctls: uniqueBy('name'),
   },
-  // Upstream accepts any `procMount`.
-  'core.v1.SecurityContext': { runAsUser: userId, runAsGroup: userId, procMount: () => [], '': escalation },
+  'core.v1.SecurityContext': { runAsUser: userId, runAsGroup: userId, '': escalation },
   'core.v1.Sysctl': { name: all(needed(), sysctlName) },
   'core.v1.SeccompProfile': profile('seccompProfile', 'seccomp', relativePath),
   'core.v1.AppArmorProfile': profile('appArmorProfile', 'AppArmor', unpadded),

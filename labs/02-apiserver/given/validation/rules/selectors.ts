@@ -53,6 +53,12 @@ const nodeField: FieldCheck = (value, path) => {
   return values.length === 1 ? each(dnsSubdomain)(values, `${path}.values`, {}) : [required(`${path}.values`, detail)]
 }
 
+/** A value that no label can have would never match. In a preferred term, that does no harm. */
+const requiredValues: FieldCheck = (value, path) =>
+  ((value as { matchExpressions?: NodeSelectorRequirement[] }).matchExpressions ?? []).flatMap(({ values }, i) =>
+    each(labelValue)(values, `${path}.matchExpressions[${i}].values`, {}),
+  )
+
 export const selectorChecks: Readonly<Record<string, FieldChecks>> = {
   'io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector': { matchLabels: labels },
   'io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelectorRequirement': {
@@ -60,7 +66,9 @@ export const selectorChecks: Readonly<Record<string, FieldChecks>> = {
     key: labelKey,
     values: all(valuesOfOperator, each(labelValue)),
   },
-  'core.v1.NodeSelector': { nodeSelectorTerms: needed('must have at least one node selector term') },
+  'core.v1.NodeSelector': {
+    nodeSelectorTerms: all(needed('must have at least one node selector term'), each(requiredValues)),
+  },
   'core.v1.NodeSelectorTerm': { matchFields: each(nodeField) },
   'core.v1.NodeSelectorRequirement': {
     operator: operatorOf([...OPERATORS, 'Gt', 'Lt']),

@@ -4,12 +4,12 @@
  */
 import { parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import type { Service, ServiceSpec } from '#kit/api/objects.ts'
+import { ipAddress, range } from '../addresses.ts'
 import {
   all,
   each,
   type FieldCheck,
   type FieldChecks,
-  ipAddress,
   isMissing,
   labels,
   needed,
@@ -23,7 +23,6 @@ import {
 import { forbiddenField, invalidValue } from '../field-errors.ts'
 import { subdomainProblem } from '../names.ts'
 import { isExternallyAccessible } from '../service.ts'
-import { range } from './network.ts'
 
 const externalName: FieldCheck = (value, path, { type }) =>
   type === 'ExternalName'
@@ -116,7 +115,6 @@ export const serviceChecks: Readonly<Record<string, FieldChecks>> = {
     loadBalancerSourceRanges: sourceRanges,
     loadBalancerClass: qualifiedName,
     externalName,
-    // The last two came after 1.32.
     trafficDistribution: wordOf(['PreferClose', 'PreferSameZone', 'PreferSameNode']),
     ports: all(nodePorts, uniqueNodePorts),
     '': balancing,

@@ -4,6 +4,7 @@
  * Source: kubernetes `pkg/apis/{resource,networking,storage,storagemigration}/validation`.
  */
 import { familyOf } from '#kit/api/ip-address.ts'
+import { ipAddress, range } from '../addresses.ts'
 import {
   aboveZero,
   all,
@@ -14,14 +15,12 @@ import {
   eitherOf,
   type FieldCheck,
   type FieldChecks,
-  ipAddress,
   labelValue,
   needed,
   qualifiedName,
   uniqueBy,
 } from '../checks.ts'
 import { invalidValue } from '../field-errors.ts'
-import { range } from './network.ts'
 
 const oneOfEachFamily: FieldCheck = (value, path) => {
   const [first, second] = (value ?? []) as readonly string[]

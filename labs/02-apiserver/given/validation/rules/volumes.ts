@@ -28,7 +28,7 @@ const mode = numberThat(
 )
 
 /** The kubelet keeps its own files in a volume under names such as "..data". */
-const filePath = all(
+export const filePath = all(
   needed(),
   relativePath,
   textThat((text) => (/^\.\.[^/]/.test(text) ? "must not start with '..'" : undefined)),
@@ -87,10 +87,15 @@ const downwardFile: FieldCheck = (value, path) => {
     : []
 }
 
+export const CERTIFICATE_FILES = ['credentialBundlePath', 'keyPath', 'certificateChainPath'] as const
+
 /** The files of all sources are in one folder. */
 const projectedPaths: FieldCheck = (value, path) => {
   const { sources = [] } = value as { sources?: ProjectedSource[] }
-  const files = sources.flatMap(({ secret, configMap, downwardAPI }) => [
+  const files = sources.flatMap(({ secret, configMap, downwardAPI, clusterTrustBundle, podCertificate }) => [
+    ...[clusterTrustBundle?.path, ...CERTIFICATE_FILES.map((field) => podCertificate?.[field])].map(
+      (file) => [file, file] as const,
+    ),
     ...(secret?.items ?? []).map((item) => [item.path, secret?.name] as const),
     ...(configMap?.items ?? []).map((item) => [item.path, configMap?.name] as const),
     ...(downwardAPI?.items ?? []).map((item) => [item.path, item.path] as const),
@@ -127,6 +132,7 @@ export const volumeChecks: Readonly<Record<string, FieldChecks>> = {
     '': downwardFile,
   },
   'core.v1.VolumeProjection': { '': oneSource },
+  'core.v1.ImageVolumeSource': { reference: needed() },
   'core.v1.EmptyDirVolumeSource': { sizeLimit },
   'core.v1.CSIVolumeSource': { driver: all(needed(), dnsSubdomain) },
   'core.v1.GitRepoVolumeSource': { repository: needed(), directory: relativePath },

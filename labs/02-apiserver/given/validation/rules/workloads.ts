@@ -1,5 +1,5 @@
 /** Controllers that keep pods running. Source: kubernetes `pkg/apis/{apps,autoscaling,policy}/validation`. */
-import type { PodTemplateSpec } from '#kit/api/objects.ts'
+import type { MetricSpec, PodTemplateSpec } from '#kit/api/objects.ts'
 import {
   aboveZero,
   all,
@@ -7,7 +7,6 @@ import {
   dnsLabel,
   type FieldCheck,
   type FieldChecks,
-  goIntOrString,
   isMissing,
   needed,
   notBelowZero,
@@ -15,10 +14,12 @@ import {
   orZero,
   requiredWordOf,
   share,
+  textThat,
   wordOf,
 } from '../checks.ts'
-import { forbiddenField, goValue, invalidValue, required } from '../field-errors.ts'
-import { templateMetadata } from './pods.ts'
+import { forbiddenField, invalidValue, required } from '../field-errors.ts'
+import { goJson } from '../go-json.ts'
+import { resourceNameProblem } from './resources.ts'
 
 const positive = numberThat((value) => value > 0, 'must be greater than zero')
 const atMost = (most: number) => numberThat((value) => value <= most, `must be less than or equal to ${most}`)
@@ -33,7 +34,13 @@ const withoutDeadline =
 
 const onlyIfRolling: FieldCheck = (value, path, { type }) =>
   value && type === 'OnDelete'
-    ? [invalidValue(path, JSON.stringify(value), "only allowed for updateStrategy 'RollingUpdate'")]
+    ? [
+        invalidValue(
+          path,
+          goJson('apps/v1.RollingUpdateStatefulSetStrategy', value),
+          "only allowed for updateStrategy 'RollingUpdate'",
+        ),
+      ]
     : []
 
 const isNone = (amount: unknown) => amount === undefined || amount === 0 || amount === '0%'
@@ -45,7 +52,7 @@ const oneOfBoth: FieldCheck = (value, path) => {
     return [required(`${path}.maxUnavailable`, 'cannot be 0 when maxSurge is 0')]
   return isNone(maxSurge) || isNone(maxUnavailable)
     ? []
-    : [invalidValue(`${path}.maxSurge`, goIntOrString(maxSurge), 'may not be set when maxUnavailable is non-zero')]
+    : [invalidValue(`${path}.maxSurge`, JSON.stringify(maxSurge), 'may not be set when maxUnavailable is non-zero')]
 }
 
 /** The targets that a metric can have, and the field to report if there is none. */
@@ -61,6 +68,11 @@ const resourceTarget = target(
   'must set either a target raw value or a target utilization',
 )
 
+const atLeastOne: FieldCheck = (value, path) =>
+  value === 0
+    ? [required(path)]
+    : numberThat((count) => count > 0, 'must be greater than or equal to 1')(value, path, {})
+
 const atLeastMinimum: FieldCheck = (value, path, { minReplicas = 1 }) =>
   (value as number) < (minReplicas as number)
     ? [invalidValue(path, String(value), 'must be greater than or equal to `minReplicas`')]
@@ -75,6 +87,31 @@ const managementPolicy: FieldCheck = (value, path) =>
   isMissing(value) || ['OrderedReady', 'Parallel'].includes(value as string)
     ? []
     : [invalidValue(path, JSON.stringify(value), "must be 'OrderedReady' or 'Parallel'")]
+
+/** The type Recreate is off by default. */
+const strategyType: FieldCheck = (value, path) =>
+  ['RollingUpdate', 'OnDelete', undefined].includes((value as { type?: string } | undefined)?.type)
+    ? []
+    : [invalidValue(path, goJson('apps/v1.StatefulSetUpdateStrategy', value), "must be 'RollingUpdate' or 'OnDelete'")]
+
+const notNone: FieldCheck = (value, path) =>
+  value !== undefined && isNone(value) ? [invalidValue(path, JSON.stringify(value), 'cannot be 0')] : []
+
+/** Without pods, there is no usage that could make the autoscaler start one again. */
+const metricsForZero: FieldCheck = (value, path, { minReplicas }) => {
+  const isIndependent = ((value ?? []) as MetricSpec[]).some(({ type }) => type === 'Object' || type === 'External')
+  const detail = 'must specify at least one Object or External metric to support scaling to zero replicas'
+  return minReplicas === 0 && !isIndependent ? [forbiddenField(path, detail)] : []
+}
+
+/** The only kind of the core group that can be scaled is ReplicationController. */
+const groupOfTarget: FieldCheck = (value, path) => {
+  const { apiVersion = '', kind } = (value ?? {}) as { apiVersion?: string; kind?: string }
+  if (/^[^/]+\//.test(apiVersion) || kind === 'ReplicationController') return []
+  return [invalidValue(`${path}.apiVersion`, JSON.stringify(apiVersion), 'apiVersion must specify API group')]
+}
+
+const tolerance = textThat((text) => (text.startsWith('-') ? 'must be greater than or equal to 0' : undefined))
 
 const METRICS = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 const metricType = all(needed('must specify a metric source type'), wordOf(METRICS))
@@ -102,8 +139,8 @@ const reference: FieldChecks = { kind: needed(), name: needed() }
 const budget: FieldCheck = (value, path) => {
   const { minAvailable, maxUnavailable } = value as Record<string, unknown>
   if (minAvailable === undefined || maxUnavailable === undefined) return []
-  const both = goValue({ minAvailable: String(minAvailable), maxUnavailable: String(maxUnavailable) })
-  return [invalidValue(path, both, 'minAvailable and maxUnavailable cannot be both set')]
+  const shown = goJson('policy/v1.PodDisruptionBudgetSpec', value)
+  return [invalidValue(path, shown, 'minAvailable and maxUnavailable cannot be both set')]
 }
 
 export const workloadChecks: Readonly<Record<string, FieldChecks>> = {
@@ -132,23 +169,27 @@ export const workloadChecks: Readonly<Record<string, FieldChecks>> = {
   },
   'apps.v1.StatefulSetSpec': {
     replicas: notBelowZero,
-    template: all(templateMetadata, withoutDeadline('StatefulSet')),
+    template: withoutDeadline('StatefulSet'),
+    serviceName: dnsLabel,
+    updateStrategy: strategyType,
     podManagementPolicy: managementPolicy,
     minReadySeconds: notBelowZero,
   },
-  'apps.v1.StatefulSetUpdateStrategy': { rollingUpdate: onlyIfRolling },
+  'apps.v1.StatefulSetUpdateStrategy': { rollingUpdate: onlyIfRolling, type: () => [] },
   'apps.v1.StatefulSetOrdinals': { start: notBelowZero },
   'apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy': { whenDeleted: retention, whenScaled: retention },
-  'apps.v1.RollingUpdateStatefulSetStrategy': { partition: notBelowZero },
+  'apps.v1.RollingUpdateStatefulSetStrategy': { partition: notBelowZero, maxUnavailable: all(share, notNone) },
   'apps.v1.ControllerRevision': { data: needed('data is mandatory'), revision: notBelowZero },
   'autoscaling.v2.HorizontalPodAutoscalerSpec': {
-    minReplicas: numberThat((value) => value >= 1, 'must be greater than or equal to 1'),
-    maxReplicas: orZero(all(aboveZero, atLeastMinimum)),
+    scaleTargetRef: groupOfTarget,
+    metrics: metricsForZero,
+    minReplicas: notBelowZero,
+    maxReplicas: orZero(all(atLeastOne, atLeastMinimum)),
   },
   'autoscaling.v2.MetricSpec': { type: metricType, '': metricSource },
   'autoscaling.v2.ResourceMetricSource': { name: needed('must specify a resource name'), '': resourceTarget },
   'autoscaling.v2.ContainerResourceMetricSource': {
-    name: needed('must specify a resource name'),
+    name: all(needed('must specify a resource name'), textThat(resourceNameProblem)),
     container: all(needed('must specify a container'), dnsLabel),
     '': resourceTarget,
   },
@@ -173,6 +214,7 @@ export const workloadChecks: Readonly<Record<string, FieldChecks>> = {
       numberThat((value) => value >= 0, 'must be greater than or equal to zero'),
       atMost(3600),
     ),
+    tolerance,
     selectPolicy: wordOf(['Disabled', 'Max', 'Min']),
     policies: needed('must specify at least one Policy'),
   },
