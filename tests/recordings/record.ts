@@ -7,6 +7,7 @@ import { recordDocuments } from './apiserver/record.ts'
 import { recordKubectl } from './kubectl/record.ts'
 import { startRealApiServer } from './real-programs.ts'
 import { recordVerdicts } from './requests/verdicts.ts'
+import { recordScheduler } from './scheduler/record.ts'
 
 const PROGRAMS = ['kubectl', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager']
 
@@ -18,6 +19,7 @@ const PARTS: Readonly<Record<string, (programs: string) => Promise<void>>> = {
   },
   permissions: recordPermissions,
   kubectl: recordKubectl,
+  scheduler: recordScheduler,
 }
 
 /** @param only the names of parts, with commas between them. Default: all. */

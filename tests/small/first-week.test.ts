@@ -169,14 +169,16 @@ it('an HTTP probe asks the pod itself, whatever its host says', async () => {
   const probe = 'httpGet:\n              host: elsewhere\n              path: /healthz'
   const { type } = await openShop({}, MANIFEST.replace('tcpSocket:', probe).replace('shop:1', 'shop:2'))
   expect(await type('kubectl rollout status deployment/shop')).toContain('successfully rolled out')
-  expect(await type('kubectl describe pods')).toMatch(/Readiness probe failed: Get "http:\/\/[\d.]+:8080\/healthz"/)
+  expect(await type('kubectl describe pods --show-events')).toMatch(
+    /Readiness probe failed: Get "http:\/\/[\d.]+:8080\/healthz"/,
+  )
 })
 
 it('a liveness probe stops a container that starts slowly, unless a startup probe waits for it', async () => {
   async function podsWith(...probes: string[]): Promise<string> {
     const lines = probes.map((probe) => `          ${probe}\n`).join('')
     const { type } = await openShop({}, MANIFEST.replace(PROBE, lines).replace('shop:1', 'shop:2'))
-    return type('sleep 30; kubectl get pods; kubectl describe pods')
+    return type('sleep 30; kubectl get pods; kubectl describe pods --show-events')
   }
   const liveness = 'livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 1 }'
   expect(await podsWith(liveness)).toContain('Container shop failed liveness probe, will be restarted')

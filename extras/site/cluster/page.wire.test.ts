@@ -78,7 +78,7 @@ describeWith(['chromium'], 'a page', () => {
     await doTask()
     expect(await textOf('#side')).toMatch(/hello-\S+ on node-\d answers, at 10\.244\.\d\.\d+:8080.*-j DNAT/)
     await type('kubectl delete service hello\n')
-    await waitForText('#terminal', 'service "hello" deleted')
+    await waitForText('#terminal', 'service "hello" deleted from default namespace')
     await page.click('[data-tour="task"]')
     await page.waitForSelector('[data-tour="fresh"]')
     expect(await textOf('.tour-card [role="status"]')).toMatch(/^There is no Service (?!.*Send more)/)

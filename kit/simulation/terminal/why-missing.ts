@@ -1,9 +1,9 @@
 /** What the terminal says about a command that it does not have: a typo, a program of a pod, or one of real kubectl. */
 
-/** The words that can follow in the real kubectl 1.32. */
+/** The words that can follow in the real kubectl. */
 const REAL_WORDS: Readonly<Record<string, string>> = {
   kubectl: `annotate api-resources api-versions apply attach auth autoscale certificate cluster-info completion config
-    cordon cp create debug delete describe diff drain edit events exec explain expose get kustomize label logs options
+    cordon cp create debug delete describe diff drain edit events exec explain expose get kuberc kustomize label logs options
     patch plugin port-forward proxy replace rollout run scale set taint top uncordon version wait`,
   'kubectl auth': 'can-i reconcile whoami',
   'kubectl config': `current-context delete-cluster delete-context delete-user get-clusters get-contexts get-users

@@ -13,6 +13,8 @@ interface OpenApi {
   components: { schemas: Record<string, { properties?: Record<string, { enum?: string[] }>; required?: string[] }> }
 }
 
+const recorded = recording<Record<string, OpenApi & Operations>>('openapi-v3.json')
+
 describe('OpenAPI', () => {
   it('has a document for each group-version, and its URL contains a hash of the content', () => {
     const { paths } = openApiIndex(kindRows)
@@ -44,7 +46,7 @@ describe('OpenAPI', () => {
   it('has the fields that a real API server has', () => {
     for (const path of Object.keys(openApiIndex(kindRows).paths)) {
       const ours: OpenApi = JSON.parse(openApiDocument(kindRows, path)!)
-      const theirs = recording<Record<string, OpenApi>>('openapi-v3.json')[path]!
+      const theirs = recorded[path]!
       for (const [name, { properties = {}, required = [] }] of Object.entries(ours.components.schemas)) {
         const upstream = theirs.components.schemas[name]
         if (!upstream) continue
@@ -132,7 +134,7 @@ describe('OpenAPI v2', () => {
   it('names operations as a real API server does', () => {
     for (const path of Object.keys(openApiIndex(kindRows).paths)) {
       const ours = JSON.parse(openApiDocument(kindRows, path)!) as Operations
-      const theirs = recording<Record<string, Operations>>('openapi-v3.json')[path]!
+      const theirs = recorded[path]!
       for (const [route, item] of Object.entries(ours.paths)) {
         for (const [method, { operationId, tags, 'x-kubernetes-action': action }] of Object.entries(item)) {
           const upstream = theirs.paths[route]?.[method]

@@ -12,12 +12,13 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { createTerminal, type Terminal } from '#simulation/terminal/terminal.ts'
-import { kubectlVersion, skipWithout } from '#testing/tools.ts'
+import { describeWith } from '#testing/tools.ts'
+import { inInstalledWording } from './older-wording.ts'
 import { serveSimulation } from './simulation-server.ts'
 
 /** The simulation has no OpenAPI, so the real kubectl cannot validate. */
@@ -71,10 +72,10 @@ echo '${BACKUP}' | kubectl create --validate=false -f -
 kubectl get role/reader rolebinding/anna svc/front job/once pdb/hello secret/login -o json
 kubectl auth can-i get pods --as=anna
 kubectl auth can-i delete pods --as=anna
-kubectl describe pod crash probed big
-kubectl describe deploy,rs,svc,quota -n shop
-kubectl describe sts,ds,job,pvc,hpa,pdb
-kubectl describe cm/one-key secret/login backup/a svc/front ns/default
+kubectl describe pod crash probed big --show-events
+kubectl describe deploy,rs,svc,quota -n shop --show-events
+kubectl describe sts,ds,job,pvc,hpa,pdb --show-events
+kubectl describe cm/one-key secret/login backup/a svc/front ns/default --show-events
 kubectl describe node node-1
 kubectl logs crash --previous
 kubectl logs -l app=hello --prefix | sort
@@ -111,10 +112,7 @@ kubectl get all -A
   .trim()
   .split('\n')
 
-/** The page imitates the wording of one version, and the comparison is word for word. */
-const missing = process.env.CI || kubectlVersion() === '1.32' ? [] : ['kubectl 1.32, whose exact output they compare']
-
-describe('kubectl in the page answers as the real one', skipWithout(missing), () => {
+describeWith(['kubectl'], 'kubectl in the page answers as the real one', () => {
   let folder: string
   let clusters: SimulatedCluster[]
   let terminal: Terminal
@@ -154,7 +152,8 @@ describe('kubectl in the page answers as the real one', skipWithout(missing), ()
       ),
     )
     for (const cluster of clusters) await cluster.run(1_000)
-    const comparable = /^kubectl (describe|events)/.test(command) ? withoutAges : String
+    const hasAges = /^kubectl (describe|events)/.test(command)
+    const comparable = (text: string) => inInstalledWording(hasAges ? withoutAges(text) : text)
     expect(comparable(`${ours.stdout}\nstderr: ${ours.stderr}\nexit: ${exitCode}`)).toBe(comparable(real))
   })
 })

@@ -33,9 +33,7 @@ export const remove = command({
     for (const target of await select(kubectl)) {
       await kubectl.attempt(async () => {
         await kubectl.request('DELETE', kubectl.pathOf(target), { body: { propagationPolicy, gracePeriodSeconds } })
-        io.out(
-          `${typeName(target.resource)} "${target.object.metadata?.name}" ${isForced ? 'force deleted' : 'deleted'}\n`,
-        )
+        io.out(deletionLine(target, isForced))
         deleted.push(target)
       })
     }
@@ -46,6 +44,12 @@ export const remove = command({
       fail(`timed out waiting for the condition on ${left().map(nameOf).join(', ')}`)
   },
 })
+
+export function deletionLine({ resource, object }: Target, isForced = false): string {
+  const { name, namespace } = object.metadata ?? {}
+  const place = namespace ? ` from ${namespace} namespace` : ''
+  return `${typeName(resource)} "${name}" ${isForced ? 'force deleted' : 'deleted'}${place}\n`
+}
 
 /** Another object may have the name by now. */
 export function isGone(kubectl: Kubectl, target: Target): boolean {

@@ -6,6 +6,7 @@ import type { ApiObject, ControllerRevision, Deployment, PodTemplateSpec, Replic
 import { resources } from '#kit/api/resources.ts'
 import { alignTabs } from '../columns.ts'
 import { fail, type Program, waitUntil } from '../program.ts'
+import { LAST_APPLIED } from './apply.ts'
 import { change } from './change.ts'
 import { podTemplate } from './describe/pod.ts'
 import { render } from './describe/text.ts'
@@ -42,7 +43,8 @@ export const ROLLOUT: Record<string, Program> = {
     kubectl.io.out(`${nameOf(target)} \n${alignTabs(`REVISION\tCHANGE-CAUSE\n${rows.join('')}`, 2)}\n`)
   }),
   undo: rollout('to-revision=', async (kubectl, target) => {
-    const { spec } = target.object as Deployment
+    const { metadata, spec } = target.object as Deployment
+    if (metadata?.annotations?.[LAST_APPLIED]) kubectl.io.err(undoWarning(target))
     if (spec?.paused)
       fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again")
     const revisions = await revisionsOf(kubectl, target.object)
@@ -117,4 +119,12 @@ async function revisionsOf(
       template: (spec ?? (data as ReplicaSet).spec)!.template!,
     }))
     .sort((a, b) => a.number - b.number)
+}
+
+function undoWarning({ resource, object }: Target): string {
+  return (
+    `Warning: resource ${resource.plural}/${object.metadata?.name} was previously managed with 'kubectl apply'. ` +
+    `Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future ` +
+    "'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n"
+  )
 }

@@ -1,9 +1,11 @@
 /** `kubectl run`. With `-i`, it waits for the pod, and runs the command in it as `kubectl exec` does. */
+
 import { applyPatch, STRATEGIC_PATCH } from '#apiserver/given/patch/apply-patch.ts'
 import type { ApiObject, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { fail, waitUntil } from '../program.ts'
 import { MERGE_PATCH } from './change.ts'
+import { deletionLine } from './delete.ts'
 import { checkPodCommand, runInPod } from './exec.ts'
 import { command, type Kubectl, WRITE_FLAGS } from './kubectl.ts'
 import { pairsOf } from './label.ts'
@@ -66,7 +68,7 @@ async function runAttached(kubectl: Kubectl, body: ApiObject, words: readonly st
   } finally {
     if (kubectl.args.has('rm')) {
       await kubectl.request('DELETE', kubectl.pathOf(target))
-      kubectl.io.out(`pod "${name}" deleted\n`)
+      kubectl.io.out(deletionLine(target))
     }
   }
 }

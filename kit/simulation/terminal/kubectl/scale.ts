@@ -21,6 +21,10 @@ export const scale = command({
   },
 })
 
+const CPU_PERCENT_WARNING =
+  'Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format ' +
+  "(e.g., '70%' for utilization or '500m' for milliCPU).\n"
+
 export const autoscale = command({
   usage: 'TYPE NAME --max=COUNT',
   flags: `min= max= cpu= cpu-percent= name= ${WRITE_FLAGS}`,
@@ -28,6 +32,7 @@ export const autoscale = command({
   async run(kubectl) {
     const { args } = kubectl
     args.required('max')
+    if (args.has('cpu-percent')) kubectl.io.err(CPU_PERCENT_WARNING)
     const averageUtilization = args.has('cpu') ? percentOf(args.required('cpu')) : args.integer('cpu-percent')
     const metrics = averageUtilization && [
       { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } } },

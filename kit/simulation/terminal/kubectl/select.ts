@@ -141,12 +141,14 @@ export async function selectPod(kubectl: Kubectl, word: string | undefined): Pro
 /** The container of `-c`, or the pod's first one. */
 export function selectContainer({ args, io }: Kubectl, { metadata, spec }: Pod): string {
   const chosen = args.get('container') ?? metadata?.annotations?.['kubectl.kubernetes.io/default-container']
-  if (chosen)
-    return findContainer({ spec }, chosen)?.name ?? fail(`container ${chosen} is not valid for pod ${metadata?.name}`)
   const names = [
     ...spec!.containers.map(({ name }) => name),
     ...(spec!.initContainers ?? []).map(({ name }) => `${name} (init)`),
   ]
+  if (chosen) {
+    const found = findContainer({ spec }, chosen)
+    return found?.name ?? fail(`container ${chosen} is not valid for pod ${metadata?.name} out of: ${names.join(', ')}`)
+  }
   if (names.length > 1) io.err(`Defaulted container "${names[0]}" out of: ${names.join(', ')}\n`)
   return names[0]!
 }

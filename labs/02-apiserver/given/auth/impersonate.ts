@@ -27,7 +27,7 @@ export async function impersonated(
 ): Promise<UserInfo> {
   if (!wanted) return caller
   const { user, uid, groups, extra } = wanted
-  if (!user) throw new StatusError(500, 'InternalError', 'groups, uid or extra are impersonated without a user')
+  if (!user) throw new StatusError(400, 'BadRequest', 'groups, uid or extra are impersonated without a user')
   for (const part of partsOf(wanted)) await authorize(caller, part, sources)
   return definedOnly({
     name: user,

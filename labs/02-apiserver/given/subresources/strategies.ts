@@ -35,6 +35,7 @@ const PROTECTED_METADATA: ReadonlyMap<string, readonly MetadataField[]> = new Ma
   ['flowschemas', ALL_METADATA],
   ['prioritylevelconfigurations', ALL_METADATA],
   ['apiservices', ALL_METADATA],
+  ['csinodes', ALL_METADATA],
   ['devicetaintrules', ALL_METADATA],
   ['resourceclaims', ALL_METADATA],
   ['servicecidrs', ALL_METADATA],

@@ -17,13 +17,6 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
   { ids: [863], status: 404, reason: ENCODED_SLASH },
   { ids: [876, 910], status: 403, reason: ENCODED_SLASH },
   { ids: [1513], status: 403, reason: 'Step 2.11 lets a kubelet list pods only by its node, as kubelets do.' },
-  { ids: [1525, 1526], status: 403, reason: 'A kubelet may name only the audiences that the pod names.' },
-  { ids: [1637, 1640], status: 403, reason: 'With a missing owner, a kubelet could have its own Node deleted.' },
-  {
-    ids: [1692],
-    status: 403,
-    reason: 'With an ephemeral volume in a mirror pod, a kubelet could have claims created.',
-  },
 
   // Upstream refuses these, too, with another code.
   { ids: [599], status: 400, reason: 'A body of another kind is a bad request, for custom kinds as for all others.' },

@@ -154,6 +154,25 @@ it('restricts a kubelet even if a role allows it everything', async () => {
   }
 })
 
+it.each(['exec', 'attach', 'portforward'])('opens %s only for a user who may also create it', async (stream) => {
+  const user = `reader-of-${stream}`
+  const rule = { apiGroups: [''], resources: [`pods/${stream}`], verbs: ['get'] }
+  await create(`${RBAC}/clusterroles`, user, { rules: [rule] })
+  const roleRef = { kind: 'ClusterRole', name: user }
+  await create(`${RBAC}/clusterrolebindings`, user, { subjects: [{ kind: 'User', name: user }], roleRef })
+  const headers = { 'Impersonate-User': user }
+  const { status, text } = await cluster.send({
+    user: 'root',
+    method: 'GET',
+    path: `${CORE}/pods/guard-x/${stream}`,
+    headers,
+  })
+  expect([status, JSON.parse(text).message]).toEqual([
+    403,
+    expect.stringContaining(`cannot create resource "pods/${stream}"`),
+  ])
+})
+
 it('does not bring a deleted Service back through a late PUT', async () => {
   const path = `${CORE}/services/guard-x`
   const service = await cluster.read(path)

@@ -21,13 +21,15 @@ export function containers(
   return all && [`${title}:`, all.map(describeOne)]
 }
 
+export function amounts(title: string, all: Record<string, string> | undefined): Lines {
+  return all && section(title, fields(Object.fromEntries(sortedEntries(all))))
+}
+
 function details(container: Container, status: ContainerStatus | undefined): Lines {
   const { image, ports = [], command, args, resources, env, envFrom, volumeMounts } = container
   const portList = (name: string, numberOf: (port: ContainerPort) => number) =>
     `${name}${ports.length > 1 ? 's' : ''}:\t` +
-    `${ports.map((port) => `${numberOf(port)}/${port.protocol}`).join(', ') || NONE}`
-  const amounts = (title: string, all: Record<string, string> | undefined) =>
-    all && section(title, fields(Object.fromEntries(sortedEntries(all))))
+    `${ports.map((port) => `${numberOf(port)}/${port.protocol}${port.name ? ` (${port.name})` : ''}`).join(', ') || NONE}`
   const mounts = volumeMounts?.map(
     ({ mountPath, name, readOnly, subPath }) =>
       `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${subPath ? `,path="${subPath}"` : ''})`,
@@ -102,7 +104,7 @@ function probe(given: Probe | undefined): string | undefined {
     (tcp ? `tcp-socket ${tcp.host ?? ''}:${tcp.port}` : `grpc <pod>:${grpc?.port} ${grpc?.service ?? ''}`)
   const times =
     `delay=${given.initialDelaySeconds ?? 0}s timeout=${given.timeoutSeconds}s ` + `period=${given.periodSeconds}s`
-  return `${action} ${times} #success=${given.successThreshold} #failure=${given.failureThreshold}`
+  return `${action} ${times} successThreshold=${given.successThreshold} failureThreshold=${given.failureThreshold}`
 }
 
 function variable({ name, value = '', valueFrom = {} }: EnvVar): Lines {

@@ -52,8 +52,11 @@ export const describe = command({
   flags: 'l|selector= f|filename= A|all-namespaces show-events',
   async run(kubectl) {
     const texts: string[] = []
-    const showsEvents = kubectl.args.get('show-events') !== 'false'
-    for (const target of await targetsOf(kubectl)) {
+    const { targets, isByPrefix } = await targetsOf(kubectl)
+    const asked = kubectl.args.get('show-events')
+    // Without the flag, only a single object that was named in full shows its Events.
+    const showsEvents = kubectl.args.has('show-events') || (asked !== 'false' && targets.length === 1 && !isByPrefix)
+    for (const target of targets) {
       const { resource, object } = target
       const describer = (!isCustom(resource) && DESCRIBERS[resource.kind]) || describeAny
       texts.push(
@@ -70,16 +73,16 @@ export const describe = command({
 })
 
 /** The beginning of a name is enough. */
-async function targetsOf(kubectl: Kubectl): Promise<Target[]> {
+async function targetsOf(kubectl: Kubectl): Promise<{ readonly targets: Target[]; readonly isByPrefix?: true }> {
   const { words } = kubectl.args
   const wanted = kubectl.args.has('filename') ? [] : await wantedBy(kubectl, words)
-  if (wanted.length !== 1) return select(kubectl, words, true)
+  if (wanted.length !== 1) return { targets: await select(kubectl, words, true) }
   const { resource, name, namespace } = wanted[0]!
   if (name && !kubectl.io.cluster.get(resource, name, namespace)) {
     const begun = (await kubectl.list(resource, namespace)).filter(({ metadata }) => metadata?.name?.startsWith(name))
-    if (begun.length > 0) return begun.map((object) => ({ resource, object }))
+    if (begun.length > 0) return { targets: begun.map((object) => ({ resource, object })), isByPrefix: true }
   }
-  return select(kubectl, words, true)
+  return { targets: await select(kubectl, words, true) }
 }
 
 async function eventsOf({ kind, metadata = {} }: ApiObject, kubectl: Kubectl): Promise<Lines> {

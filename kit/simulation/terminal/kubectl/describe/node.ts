@@ -65,7 +65,7 @@ export async function describeNode({ metadata = {}, spec = {}, status = {} }: No
         Architecture: info?.architecture,
         'Container Runtime Version': info?.containerRuntimeVersion,
         'Kubelet Version': info?.kubeletVersion,
-        'Kube-Proxy Version': info?.kubeProxyVersion,
+        'Kube-Proxy Version': info?.kubeProxyVersion || undefined,
       }),
     ),
     fields({ PodCIDR: spec.podCIDR, PodCIDRs: spec.podCIDRs?.join(','), ProviderID: spec.providerID }),

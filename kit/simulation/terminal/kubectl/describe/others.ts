@@ -5,6 +5,7 @@ import type {
   EndpointSlice,
   Namespace,
   PersistentVolumeClaim,
+  PersistentVolumeClaimCondition,
   Pod,
   ResourceQuota,
   Secret,
@@ -25,6 +26,7 @@ import {
   rows,
   section,
   sortedEntries,
+  time,
   time,
 } from './text.ts'
 
@@ -95,6 +97,18 @@ export async function describeClaim(
     list(
       'Used By',
       users.map((pod) => pod.metadata!.name!),
+    ),
+    status.conditions?.length && section('Conditions', claimConditions(status.conditions)),
+  ]
+}
+
+function claimConditions(conditions: readonly PersistentVolumeClaimCondition[]): Lines {
+  const timeOrZero = (timestamp: string | undefined) => time(timestamp) ?? 'Mon, 01 Jan 0001 00:00:00 +0000'
+  return [
+    'Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage',
+    '----\t------\t-----------------\t------------------\t------\t-------',
+    conditions.map(({ type, status, lastProbeTime, lastTransitionTime, reason = '', message = '' }) =>
+      [type, status, timeOrZero(lastProbeTime), timeOrZero(lastTransitionTime), reason, message].join(' \t'),
     ),
   ]
 }

@@ -3,7 +3,7 @@ import { humanDuration, selectorText } from '#apiserver/given/tables/columns.ts'
 import type { Pod, PodSpec, PodTemplateSpec, Toleration, Volume } from '#kit/api/objects.ts'
 import type { Kubectl } from '../kubectl.ts'
 import { taintText } from '../taint.ts'
-import { containers } from './containers.ts'
+import { amounts, containers } from './containers.ts'
 import { anyFields } from './generic.ts'
 import {
   annotations,
@@ -50,6 +50,8 @@ export function describePod({ metadata = {}, spec, status = {} }: Pod, { io }: K
     ),
     controlledBy(metadata),
     fields({ NominatedNodeName: status.nominatedNodeName }),
+    spec?.resources &&
+      section('Resources', amounts('Limits', spec.resources.limits), amounts('Requests', spec.resources.requests)),
     containers('Init Containers', spec?.initContainers, status.initContainerStatuses),
     containers('Containers', spec?.containers, status.containerStatuses),
     status.conditions &&
@@ -141,9 +143,8 @@ function volume({ name: _, ...source }: Volume): Lines {
         TokenExpirationSeconds: each.serviceAccountToken?.expirationSeconds,
         DownwardAPI: each.downwardAPI && true,
       }),
-      each.configMap &&
-        fields({ ConfigMapName: each.configMap.name, ConfigMapOptional: each.configMap.optional ?? '<nil>' }),
-      each.secret && fields({ SecretName: each.secret.name, SecretOptionalName: each.secret.optional ?? '<nil>' }),
+      each.configMap && fields({ ConfigMapName: each.configMap.name, Optional: each.configMap.optional ?? false }),
+      each.secret && fields({ SecretName: each.secret.name, Optional: each.secret.optional ?? false }),
     ]),
   ]
 }

@@ -60,6 +60,8 @@ export async function describeReplicaSet(set: ReplicaSet, kubectl: Kubectl): Pro
 
 export async function describeStatefulSet(set: StatefulSet, kubectl: Kubectl): Promise<Lines> {
   const { metadata, spec, status } = set
+  const rolling = spec?.updateStrategy?.rollingUpdate
+  const retention = spec?.persistentVolumeClaimRetentionPolicy
   const claims = spec?.volumeClaimTemplates?.map((claim) => [
     fields({ Name: claim.metadata?.name, StorageClass: claim.spec?.storageClassName ?? '' }),
     labels(claim.metadata),
@@ -75,10 +77,17 @@ export async function describeStatefulSet(set: StatefulSet, kubectl: Kubectl): P
       labels(metadata),
     ],
     fields({
+      'Service Name': spec?.serviceName || undefined,
+      'Pod Management Policy': spec?.podManagementPolicy,
       Replicas: `${spec?.replicas} desired | ${status?.replicas} total`,
       'Update Strategy': spec?.updateStrategy?.type,
     }),
-    indent(fields({ Partition: spec?.updateStrategy?.rollingUpdate?.partition })),
+    indent(fields({ Partition: rolling?.partition, MaxUnavailable: rolling?.maxUnavailable })),
+    retention &&
+      section(
+        'Persistent Volume Claim Retention Policy',
+        fields({ WhenDeleted: retention.whenDeleted, WhenScaled: retention.whenScaled }),
+      ),
     [await podsStatus(set, kubectl), podTemplate(spec?.template), section('Volume Claims', claims)],
   ]
 }
@@ -88,6 +97,7 @@ export async function describeDaemonSet(set: DaemonSet, kubectl: Kubectl): Promi
   return [
     fields({
       Name: metadata?.name,
+      Namespace: metadata?.namespace,
       Selector: selectorText(spec?.selector),
       'Node-Selector': pairs(spec?.template.spec?.nodeSelector).join(',') || NONE,
     }),
