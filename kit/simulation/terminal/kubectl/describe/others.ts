@@ -27,7 +27,6 @@ import {
   section,
   sortedEntries,
   time,
-  time,
 } from './text.ts'
 
 export async function describeService({ metadata, spec = {}, status }: Service, kubectl: Kubectl): Promise<Lines> {
