@@ -9,6 +9,7 @@ const CHANGES: readonly (readonly [RegExp, string])[] = [
   [/(?<= deleted) from \S+ namespace/g, ''],
   [/(Flag --cpu-percent has been deprecated|Warning: resource \S+ was previously managed with).*\n?/g, ''],
   [/(?<=is not valid for pod \S+) out of: .*/g, ''],
+  [/(?<= )spec\.(init|ephemeral)?[cC]ontainers\{[^}]+\}: /g, ''],
   [/#(success|failure)=/g, '$1Threshold='],
   [/(ConfigMapOptional|SecretOptionalName): +<nil>/g, 'Optional: false'],
   [/(?<=^ +(Host )?Ports?: .*\/[A-Z]+) \([a-z0-9-]+\)/gm, ''],

@@ -99,7 +99,7 @@ async function eventsOf({ kind, metadata = {} }: ApiObject, kubectl: Kubectl): P
       event.reason,
       lastSeen(event, kubectl.io.cluster.clock.now()),
       event.source?.component || event.reportingComponent,
-      event.message?.trim(),
+      [event.involvedObject.fieldPath, event.message?.trim()].filter(Boolean).join(': '),
     ].join('\t'),
   )
   return section(
