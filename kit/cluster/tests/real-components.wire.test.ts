@@ -108,6 +108,7 @@ describe('real components', skipWithout(missingTools(NEEDED)), () => {
       start(
         'kube-apiserver',
         ...['--etcd-servers', etcd?.endpoint ?? '', '--bind-address=127.0.0.1', `--secure-port=${port}`],
+        ...['--advertise-address=127.0.0.1', '--endpoint-reconciler-type=none'],
         ...['--tls-cert-file', ofPki('apiserver.crt'), '--tls-private-key-file', ofPki('apiserver.key')],
         ...['--client-ca-file', ofPki('ca.crt'), '--authorization-mode=Node,RBAC'],
         ...['--service-cluster-ip-range=10.96.0.0/16', '--service-account-issuer=https://kubernetes.default.svc'],
@@ -180,6 +181,9 @@ async function defaultRights(kubeconfig: string): Promise<Map<string, object>> {
 async function tryWorkloads(kubeconfig: string): Promise<void> {
   const inNamespace = (...args: string[]) => kubectl(kubeconfig, '--namespace=work', ...args)
   await kubectl(kubeconfig, 'apply', '-f', 'kit/cluster/tests/real-components.yaml')
+  for (const workload of ['deployment/web', 'daemonset/agent', 'statefulset/db'])
+    await inNamespace('rollout', 'status', workload, '--timeout=300s')
+  await inNamespace('rollout', 'restart', 'deployment/web', 'daemonset/agent', 'statefulset/db')
   for (const workload of ['deployment/web', 'daemonset/agent', 'statefulset/db'])
     await inNamespace('rollout', 'status', workload, '--timeout=300s')
   await inNamespace('wait', '--for=condition=Complete', 'job/sum', '--timeout=300s')
