@@ -169,13 +169,19 @@ async function defaultRights(kubeconfig: string): Promise<Map<string, object>> {
   return new Map(
     (items as (BindingObject & RoleObject)[]).map(({ kind, metadata, rules, aggregationRule, subjects, roleRef }) => {
       const content = { labels: metadata?.labels, aggregationRule, subjects, roleRef }
+      // The order of rules has no meaning.
+      const sorted = rules?.toSorted((a, b) => textOf(a).localeCompare(textOf(b)))
       // A controller gathers the rules of aggregated roles.
       return [
         [kind, metadata?.namespace, metadata?.name].join(' '),
-        { ...content, rules: aggregationRule ? [] : rules },
+        { ...content, rules: aggregationRule ? [] : sorted },
       ]
     }),
   )
+}
+
+function textOf(rule: object): string {
+  return JSON.stringify(Object.entries(rule).sort())
 }
 
 async function tryWorkloads(kubeconfig: string): Promise<void> {
