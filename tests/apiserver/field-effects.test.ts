@@ -171,11 +171,6 @@ const collectionOf = (plural: string) => `${plural === 'statefulsets' ? 'apps/' 
 it.each<[string, string, object]>([
   [
     'statefulsets',
-    'spec.updateStrategy.rollingUpdate.maxUnavailable',
-    statefulSet({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } }),
-  ],
-  [
-    'statefulsets',
     'spec.volumeClaimTemplates[0].spec.volumeMode',
     statefulSet({ volumeClaimTemplates: [{ spec: claim({ volumeMode: 'Block' }) }] }),
   ],

@@ -69,7 +69,6 @@ export const WITHOUT_EFFECT: Readonly<Record<string, Readonly<Record<string, IsI
     // Another provisioner may read them.
     parameters: (_value, { provisioner }) => provisioner === 'brain-and-muscle/local-folder',
   },
-  'apps.v1.RollingUpdateStatefulSetStrategy': { maxUnavailable: (value) => value !== 1 },
   'autoscaling.v2.MetricSpec': always('containerResource external object pods'),
   'core.v1.ServiceSpec': always('loadBalancerIP'),
   [`${DEFINITION}Spec`]: always('preserveUnknownFields'),
