@@ -316,7 +316,7 @@ describe('a DELETE', () => {
       noteInput('the pod has a finalizer, and the DELETE comes after 3 s')
       const held = markedAt(20, '2026-01-01T00:00:20Z', { finalizers: ['mine'] })
       const endingAt = (time: string) => ({ action: 'mark', object: markedAt(0, time, { finalizers: ['mine'] }) })
-      // Kubernetes 1.32 stores the end in the past.
+      // Older versions of Kubernetes store the end in the past.
       const either = [endingAt('2026-01-01T00:00:03Z'), endingAt(NOW)]
       expect(decideDeletion(held, { gracePeriodSeconds: 0 }, pods, NOW_MS + 3_000)).toBeOneOf(either)
 
@@ -354,7 +354,7 @@ describe('a DELETE', () => {
       expectRows(again, [[{ seconds: -7, afterMs: 0 }, hastened(1, '2026-01-01T00:00:01Z')]])
       noteRule('If the earlier deletionTimestamp would be in the past, it is now, and the grace period is at most 1.')
       noteInput({ seconds: 5, afterMs: 10_000 })
-      // The second answer is that of Kubernetes 1.32.
+      // The second answer is that of older versions of Kubernetes.
       const either = [hastened(1, '2026-01-01T00:00:10Z'), hastened(5, '2026-01-01T00:00:05Z')]
       expect(again({ seconds: 5, afterMs: 10_000 })).toBeOneOf(either)
       noteRule(
@@ -567,7 +567,7 @@ function playDeletion(traits: DeletionTraits, events: readonly DeletionEvent[], 
     const keepsEnd =
       decision.action === 'mark' && decision.object?.metadata?.deletionTimestamp === before.metadata.deletionTimestamp
     if (keepsEnd && untilBefore < now) period.until = untilBefore
-    // Kubernetes 1.32 stores the period as asked, although it has ended in the past.
+    // Older versions of Kubernetes store the period as asked, although it has ended in the past.
     const end = decision.action === 'mark' ? decision.object?.metadata?.deletionTimestamp : undefined
     if (isLate && Date.parse(end ?? '') === NOW_MS + (period.from + seconds!) * 1000) {
       period = { from: period.from, until: period.from + seconds!, length: seconds! }
