@@ -167,3 +167,21 @@
   - change: {}
   - change: {spec.rules.0.subjects.0.kind: Group, spec.rules.0.subjects.0.user: null}
     error: 'spec.rules[0].subjects[0].group: Required value'
+
+- object: {apiVersion: v1, kind: ResourceQuota, metadata: {name: x}, spec: {hard: {requests.storage: 1Gi}}}
+  cases:
+  - change: {spec.scopeSelector: {matchExpressions: [{scopeName: VolumeAttributesClass, operator: In, values: [gold]}]}}
+
+- object:
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata: {name: paints.example.org}
+    spec:
+      group: example.org
+      scope: Cluster
+      names: {plural: paints, kind: Paint}
+      versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+  cases:
+  - change: {spec.versions.0.schema.openAPIV3Schema.properties: {mixed: {type: string, format: date-time}}}
+  - change: {spec.versions.0.schema.openAPIV3Schema.properties: {shade: {type: string, format: color}}}
+    warning: unrecognized format "color"

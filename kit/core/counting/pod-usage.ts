@@ -48,7 +48,7 @@ export function unspecifiedPodResources(pod: Pod, names: readonly string[]): str
   return `must specify ${texts.map(([name, who]) => `${name} for: ${[...who].sort().join(',')}`).join('; ')}`
 }
 
-interface ScopeRequirement {
+export interface ScopeRequirement {
   readonly scopeName: string
   readonly operator?: string
   readonly values?: readonly string[]

@@ -92,6 +92,17 @@ describe('a pod', () => {
 })
 
 describe('other kinds', () => {
+  it('count in the scope of their VolumeAttributesClass, if they are claims', () => {
+    const gold = { scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] }
+    const isIn = (claim: ApiObject) =>
+      isInScopes(quota({ scopeSelector: { matchExpressions: [gold] } }), resources.persistentVolumeClaims, claim)
+    const silver = { volumeAttributesClassName: 'silver' }
+    expect(isIn({ spec: { volumeAttributesClassName: 'gold' } })).toBe(true)
+    expect(isIn({ spec: silver })).toBe(false)
+    expect(isIn({ spec: silver, status: { currentVolumeAttributesClassName: 'gold' } })).toBe(true)
+    expect(isIn({ spec: {} })).toBe(false)
+  })
+
   it('have their own usage', () => {
     const usage = (type: string, more = {}) =>
       usageOf(

@@ -9,7 +9,7 @@
 import type { ApiObject, PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../api/objects.ts'
 import type { Resource } from '../api/resources.ts'
 import { type Amounts, addAmounts, onlyNamed } from './amounts.ts'
-import { countsPods, podIsInScope, podUsage, unspecifiedPodResources } from './pod-usage.ts'
+import { countsPods, podIsInScope, podUsage, type ScopeRequirement, unspecifiedPodResources } from './pod-usage.ts'
 
 type Counted = Pick<Resource, 'group' | 'plural'>
 
@@ -47,13 +47,17 @@ export function isCountedAs(resource: Counted, name: string): boolean {
 }
 
 /**
- * Whether this quota counts this object: all its scopes hold for it. Only pods have scopes; a quota with scopes counts
- * nothing else.
+ * Whether this quota counts this object: all its scopes hold for it. Only pods and claims have scopes; a quota with
+ * scopes counts nothing else.
  */
 export function isInScopes(quota: ResourceQuota, resource: Counted, object: ApiObject): boolean {
   const { scopes = [], scopeSelector } = quota.spec ?? {}
   const requirements = [...scopes.map((scopeName) => ({ scopeName })), ...(scopeSelector?.matchExpressions ?? [])]
-  return requirements.every((requirement) => isCore(resource, 'pods') && podIsInScope(object as Pod, requirement))
+  return requirements.every((requirement) =>
+    isCore(resource, 'persistentvolumeclaims')
+      ? claimIsInScope(object as PersistentVolumeClaim, requirement)
+      : isCore(resource, 'pods') && podIsInScope(object as Pod, requirement),
+  )
 }
 
 /** The error if an object does not specify resources that a quota limits. Undefined if it specifies all of them. */
@@ -99,6 +103,20 @@ function serviceUsage({ spec }: Service): Amounts {
   const onNodes = isBalanced && !allocateLoadBalancerNodePorts ? ports.filter(({ nodePort }) => nodePort) : ports
   const nodePorts = isBalanced || type === 'NodePort' ? onNodes.length : 0
   return { 'services.nodeports': String(nodePorts), 'services.loadbalancers': isBalanced ? '1' : '0' }
+}
+
+/** While a claim moves from one VolumeAttributesClass to another, it counts for both. */
+function claimIsInScope({ spec, status }: PersistentVolumeClaim, requirement: ScopeRequirement): boolean {
+  const { scopeName, operator = 'Exists', values = [] } = requirement
+  if (scopeName !== 'VolumeAttributesClass') return false
+  const classes = [
+    spec?.volumeAttributesClassName,
+    status?.currentVolumeAttributesClassName,
+    status?.modifyVolumeStatus?.targetVolumeAttributesClassName,
+  ].flatMap((name) => name || [])
+  if (classes.length === 0) return operator === 'DoesNotExist' || operator === 'NotIn'
+  if (operator === 'Exists' || operator === 'DoesNotExist') return operator === 'Exists'
+  return classes.some((name) => values.includes(name) === (operator === 'In'))
 }
 
 /** The annotation is how classes were named before there was a field for it. */

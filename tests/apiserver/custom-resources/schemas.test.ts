@@ -163,3 +163,12 @@ it('says only the first thing that is wrong with a text', () => {
     'Invalid value: "b": x in body should be at least 2 chars long',
   ])
 })
+
+it('refuses an integer that does not fit into its format', () => {
+  const messagesFor = (value: number) =>
+    validateValue(value, { type: 'integer', format: 'int32' }, undefined, 'size').map(({ message }) => message)
+  expect(messagesFor(2 ** 31 - 1)).toEqual([])
+  expect(messagesFor(2 ** 31)).toEqual([
+    'Invalid value: "": Checked value must be of type integer with format int32 in size',
+  ])
+})

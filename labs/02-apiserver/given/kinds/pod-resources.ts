@@ -21,8 +21,9 @@ export function completePodResources(pod: Pod): void {
   const limited = sumOfContainers(spec, 'limits')
   const pages = Object.keys(limited).filter((name) => isHugePages(name) && !(name in ownRequests))
   const givenLimits = { ...onlyNamed(limited, pages), ...ownLimits }
+  const limitedByPod = onlyNamed(givenLimits, Object.keys(givenLimits).filter(isPodLevel))
   const requests = {
-    ...givenLimits,
+    ...limitedByPod,
     ...onlyNamed(sumOfContainers(spec, 'requests'), ['cpu', 'memory']),
     ...ownRequests,
   }

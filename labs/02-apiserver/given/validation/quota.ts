@@ -26,6 +26,7 @@ export const COUNTED: readonly string[] = [
 /** The resources that each scope applies to. Other scopes do not exist. */
 const BY_SCOPE: ReadonlyMap<string, readonly string[]> = new Map([
   ['BestEffort', ['pods']],
+  ['VolumeAttributesClass', ['persistentvolumeclaims', 'requests.storage']],
   ...['Terminating', 'NotTerminating', 'NotBestEffort', 'PriorityClass', 'CrossNamespacePodAffinity'].map(
     (scope): [string, string[]] => [
       scope,
@@ -111,7 +112,7 @@ function operatorProblems(path: string, scope: string, operator: string, values:
   const isKnown = ['In', 'NotIn', 'Exists', 'DoesNotExist'].includes(operator)
   const wantsValues = operator === 'In' || operator === 'NotIn'
   return [
-    ...(BY_SCOPE.has(scope) && scope !== 'PriorityClass' && operator !== 'Exists' ? [invalid(onlyExists)] : []),
+    ...(BY_SCOPE.has(scope) && !scope.endsWith('Class') && operator !== 'Exists' ? [invalid(onlyExists)] : []),
     ...(isKnown ? [] : [invalid('not a valid selector operator')]),
     ...(wantsValues && values.length === 0
       ? [required(`${path}.values`, "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector")]

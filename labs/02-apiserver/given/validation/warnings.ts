@@ -6,8 +6,10 @@
 import type { ApiObject, CSIDriver, Secret, Service } from '#kit/api/objects.ts'
 import { pemBlocks } from '#kit/api/pem.ts'
 import { podWarnings } from './pod-warnings.ts'
+import { formatWarnings } from './schema-formats.ts'
 
 const BY_KIND: Readonly<Record<string, (object: never) => string[]>> = {
+  'apiextensions.k8s.io/v1 CustomResourceDefinition': formatWarnings,
   'storage.k8s.io/v1 CSIDriver': driverWarnings,
   'v1 Secret': secretWarnings,
   'v1 Service': serviceWarnings,

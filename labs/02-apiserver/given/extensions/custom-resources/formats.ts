@@ -6,6 +6,7 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
 import { RE2JS } from 're2js'
 import { memoize } from '#kit/memoize.ts'
+import { dnsLabelProblem, subdomainProblem } from '../../validation/names.ts'
 
 const UUID = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i
 
@@ -23,6 +24,8 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
     text.split('.').every((label) => /^[\p{L}\p{N}](?:[\p{L}\p{N}-]{0,61}[\p{L}\p{N}])?$/u.test(label)),
   ipv4: isIPv4,
   ipv6: (text) => isIPv6(text) && !text.includes('%'),
+  'k8s-long-name': (text) => !subdomainProblem(text),
+  'k8s-short-name': (text) => !dnsLabelProblem(text),
   mac: (text) => /^[0-9a-f]{2}([:-])(?:[0-9a-f]{2}\1){4,6}[0-9a-f]{2}$/i.test(text),
   uri: (text) => URL.canParse(text) || text.startsWith('/'),
   uuid: (text) => UUID.test(text),
