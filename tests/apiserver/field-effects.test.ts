@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { isDisabled } from '#apiserver/given/encoding/disabled-fields.ts'
 import { schemaNamed, schemaNameOf, shortNameOf } from '#apiserver/given/schemas/schemas.ts'
 import { fieldsWithoutEffect, WITHOUT_EFFECT } from '#apiserver/given/validation/without-effect.ts'
 import type { Pod } from '#kit/api/objects.ts'
@@ -121,7 +122,7 @@ function fieldsToRead(): { readonly type: string; readonly field: string }[] {
     for (const [field, schema] of Object.entries(schemaNamed(name)?.fields ?? {})) {
       const isOfAllKinds = ['apiVersion', 'kind', 'metadata', 'status'].includes(field)
       const isDescriptive = DESCRIPTIVE.includes(type) || DESCRIPTIVE.includes(`${type}.${field}`)
-      if (isOfAllKinds || isDescriptive || WITHOUT_EFFECT[type]?.[field]) continue
+      if (isOfAllKinds || isDescriptive || isDisabled(name, field) || WITHOUT_EFFECT[type]?.[field]) continue
       if (field !== 'spec') found.push({ type, field })
       // The keywords of a schema have tests of their own, in custom-resources/.
       if (field !== 'openAPIV3Schema') types.add(schema.type.replace(/^(\[\]|map )/, ''))
@@ -172,7 +173,7 @@ it.each<[string, string, object]>([
   [
     'statefulsets',
     'spec.volumeClaimTemplates[0].spec.volumeMode',
-    statefulSet({ volumeClaimTemplates: [{ spec: claim({ volumeMode: 'Block' }) }] }),
+    statefulSet({ volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim({ volumeMode: 'Block' }) }] }),
   ],
   [
     'persistentvolumeclaims',
@@ -190,7 +191,7 @@ it.each<[string, string, object]>([
     'spec.template.spec.securityContext.fsGroup for PersistentVolumes',
     statefulSet({
       template: { metadata: { labels }, spec: pod({ securityContext: { fsGroup: 1 } }) },
-      volumeClaimTemplates: [{ spec: claim({}) }],
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim({}) }],
     }),
   ],
 ])('%s: %s is accepted with a warning', async (plural, field, spec) => {

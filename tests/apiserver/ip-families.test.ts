@@ -40,7 +40,10 @@ const dualCreations: readonly Creation[] = [
   [{ ipFamilies: ['IPv6', 'IPv4'], ...prefer }, 'PreferDualStack IPv6 IPv4'],
   [{ clusterIP: 'fd00:1::77' }, 'SingleStack IPv6'],
   [{ clusterIP: 'FD00:1::00AB' }, 'SingleStack IPv6'],
-  [{ clusterIP: '::ffff:10.0.0.7' }, 'SingleStack IPv4'],
+  [
+    { clusterIP: '::ffff:10.0.0.7' },
+    'spec.clusterIPs[0]: Invalid value: "::ffff:10.0.0.7": must not be an IPv4-mapped IPv6 address',
+  ],
   [{ clusterIP: 'fd00:1::79', ...prefer }, 'PreferDualStack IPv6 IPv4'],
   [both, 'PreferDualStack IPv4 IPv6'],
   [

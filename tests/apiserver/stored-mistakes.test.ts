@@ -1,5 +1,6 @@
 /** An earlier version accepted objects that this one refuses. They can still be changed and deleted. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { validateClusterIps } from '#apiserver/given/validation/service.ts'
 import { createSimEtcdStore } from '#simulators/etcd-store.ts'
 import { type InMemoryHandler, startHandler } from './testing/handler-in-memory.ts'
 
@@ -47,4 +48,10 @@ it('can be deleted, and can lose its finalizer', async () => {
   expect((await handler.send('DELETE', `${DEPLOYMENTS}/web`)).code).toBe(200)
   expect(await change({ metadata: { finalizers: null } })).toBe(200)
   expect((await handler.send('GET', `${DEPLOYMENTS}/web`)).code).toBe(404)
+})
+
+it('keeps a cluster IP in a form that a new Service may not have', () => {
+  const spec = { clusterIP: '::ffff:10.0.0.7', clusterIPs: ['::ffff:10.0.0.7'] }
+  expect(validateClusterIps(spec)).toHaveLength(1)
+  expect(validateClusterIps(spec, spec)).toEqual([])
 })

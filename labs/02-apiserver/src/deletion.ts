@@ -102,8 +102,7 @@ export function finalizersFor(
  * `gracePeriodSeconds`, even if the pod has ended since. A negative number means 1. A kubelet names 0 when it has cleaned
  * up. There are two more rules:
  *
- * - If the shortened period would end before now, it ends now. Its length then becomes 1, or 0 if the request names 0
- *   (as since Kubernetes 1.33).
+ * - If the shortened period would end before now, it ends now. Its length then becomes 1, or 0 if the request names 0.
  * - While the grace period is above 0, a DELETE that does not shorten it is ignored, together with its policy.
  *
  * @lab 2.9 Decide what a DELETE does

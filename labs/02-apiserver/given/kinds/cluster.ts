@@ -51,8 +51,7 @@ const nodeRow = plainRow<Node>(resources.nodes, {
     const { status } = draft
     draft.spec ??= {}
     const { spec } = draft
-    // Old clients know only the field for one range, so it wins.
-    if (spec.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR]
+    if (spec.podCIDR && !spec.podCIDRs?.length) spec.podCIDRs = [spec.podCIDR]
     if (spec.podCIDRs?.[0]) spec.podCIDR ??= spec.podCIDRs[0]
     // All of the capacity can be allocated, unless the kubelet says otherwise.
     if (status?.capacity) status.allocatable ??= { ...status.capacity }

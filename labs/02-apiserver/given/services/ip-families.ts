@@ -31,7 +31,7 @@ export function chooseFamilies(
 ): readonly FieldError[] {
   if (spec.type === 'ExternalName' || keepsPreference(spec, before)) return []
   spec.ipFamilyPolicy ??= before?.ipFamilyPolicy ?? (isWithoutCluster(spec) ? 'RequireDualStack' : 'SingleStack')
-  const malformed = validateClusterIps(spec)
+  const malformed = validateClusterIps(spec, before)
   if (malformed.length > 0) return malformed
 
   const misfits = fitToPolicy(spec, before)

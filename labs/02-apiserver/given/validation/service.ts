@@ -99,7 +99,8 @@ export function validateServiceUpdate(object: ApiObject, old: Stored<ApiObject>)
 const FAMILIES = ['IPv4', 'IPv6']
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack']
 
-export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
+/** An address that is stored already may keep its form. */
+export function validateClusterIps(spec: ServiceSpec, before?: ServiceSpec): readonly FieldError[] {
   const { clusterIP, clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec
   const errors: FieldError[] = []
   const wrongIps = (problem: string) => errors.push(invalidValue('spec.clusterIPs', goValue(clusterIPs), problem))
@@ -117,7 +118,9 @@ export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
     return errors
   }
 
-  const malformed = clusterIPs.flatMap((ip, i) => ipAddress(ip, `spec.clusterIPs[${i}]`, {}))
+  const malformed = clusterIPs.flatMap((ip, i) =>
+    before?.clusterIPs?.includes(ip) ? [] : ipAddress(ip, `spec.clusterIPs[${i}]`, {}),
+  )
   errors.push(...malformed)
   if (clusterIPs.length > 2) wrongIps('may only hold up to 2 values')
   if (malformed.length > 0) return errors
