@@ -52,8 +52,10 @@ it.each(rows)('%s', async (field, text) => {
   const spec = { selector: { app: 'web' }, ports: [{ port: 80 }], ...uses[field] }
   const name = field.toLowerCase()
   const { code, warnings } = await handler.send('POST', SERVICES, { metadata: { name }, spec })
-  expect({ refused: code === 422, warned: warnings.length > 0 }).toEqual({
-    refused: text.includes('refused'),
-    warned: text.includes('warns'),
-  })
+  expect({ refused: code === 422, warned: warnings.some((warning) => warning.includes('does not implement')) }).toEqual(
+    {
+      refused: text.includes('refused'),
+      warned: text.includes('warns'),
+    },
+  )
 })

@@ -28,7 +28,7 @@ function errorsOf(rule: ValidationRule): string[] {
   return validateSchema(root, 'schema').map(({ field, message }) => {
     const [, name] = field.split('x-kubernetes-validations[0].')
     const [first = ''] = message.split('\n')
-    return `${name}: ${first.replace(/^Invalid value: .*\(nil\)\}: /, '')}`
+    return `${name}: ${first.replace(/^Invalid value: .*"OptionalOldSelf":null\}: /, '')}`
   })
 }
 

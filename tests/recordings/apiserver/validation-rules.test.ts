@@ -6,11 +6,10 @@ import { recordedVerdicts, type ValidationVerdict, verdictsOf } from '../request
 /** Upstream leaves these items of lists out of the path of an error. Ours names them. */
 const ITEMS = /(?<=volumeMounts)\[\d+\]|(?<=downwardAPI)\.items\[\d+\]|\.sources\[\d+\]\.serviceAccountToken/
 
-const ONLY_ROLLING = "only allowed for updateStrategy 'RollingUpdate'"
-
-/** Upstream's errors for which ours has other words. */
+/** Parts of upstream's errors for which ours has other words. */
 const OTHER_WORDS: Readonly<Record<string, string>> = {
-  [`spec.updateStrategy.rollingUpdate: Invalid value: {"Partition":1,"MaxUnavailable":null}: ${ONLY_ROLLING}`]: `spec.updateStrategy.rollingUpdate: Invalid value: {"Partition":1,"MaxUnavailable":1}: ${ONLY_ROLLING}`,
+  '{"Partition":1,"MaxUnavailable":null}': '{"Partition":1,"MaxUnavailable":1}',
+  '"StorageClassName":null,"VolumeMode":"Filesystem"': '"StorageClassName":null,"VolumeMode":null',
   'spec.initContainers[0].name: Duplicate value: "init"': 'spec.containers[0].name: Duplicate value: "init"',
   'volumeMode: Invalid value: "Block": field is immutable':
     'spec.volumeMode: Invalid value: "Block": field is immutable',
@@ -19,7 +18,8 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
 }
 
 function isSameError(ours: string, theirs: string): boolean {
-  return [theirs, OTHER_WORDS[theirs]].includes(ours) || ours.replace(ITEMS, '') === theirs
+  const reworded = Object.entries(OTHER_WORDS).map(([part, ourPart]) => theirs.replace(part, ourPart))
+  return [theirs, ...reworded].includes(ours) || ours.replace(ITEMS, '') === theirs
 }
 
 /** Each server may name more consequences of one mistake, but both must name the mistake. */

@@ -27,8 +27,7 @@ export function withCondition(
   { type, status: truth, reason, message }: Condition,
   now: string,
 ): object {
-  const { conditions: stored, ...others } = (status ?? {}) as { conditions?: readonly Dated[] | null }
-  const conditions = stored ?? []
+  const { conditions = [], ...others } = (status ?? {}) as { conditions?: readonly Dated[] }
   const before = conditions.find((one) => one.type === type)
   const lastTransitionTime = before?.status === truth ? before.lastTransitionTime : now
   const changed = { lastTransitionTime, message, reason, status: truth, type }

@@ -7,7 +7,7 @@
 import { parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import { type FieldCheck, textNeeded } from './checks.ts'
 
-const withoutLeadingZeros = (text: string) => text.replace(/(?<=^|[./])0+(?=\d+(\.|\/|$))/g, '')
+const withoutLeadingZeros = (text: string) => text.replace(/(?<=^|[./])0{1,9}(?=\d{1,3}(\.|\/|$))/g, '')
 
 /** "::ffff:10.0.0.7" */
 const isMapped = (address: string) => address.includes(':') && parseIp(address)?.family === 'IPv4'

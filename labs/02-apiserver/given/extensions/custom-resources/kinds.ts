@@ -44,7 +44,7 @@ function applyCustomResourceDefaults(draft: ApiObject): void {
 function prepareCustomResource(draft: ApiObject): void {
   const { spec } = draft as Partial<CustomResourceDefinition>
   const storedVersions = (spec?.versions ?? []).filter(({ storage }) => storage).map(({ name }) => name)
-  draft.status = { conditions: null, acceptedNames: { plural: '', kind: '' }, storedVersions }
+  draft.status = { conditions: [], acceptedNames: { plural: '', kind: '' }, storedVersions }
 }
 
 /** Objects may now be stored in another version. They may still be stored in the former ones, too. */
