@@ -15,7 +15,7 @@ import { NodeUsage, resourceMetrics } from '#kubelet/given/server/resource-metri
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'
 import { claimOf } from '#kubelet/given/volumes/persistent-volumes.ts'
 import { isMadeOfFiles, volumeFiles } from '#kubelet/given/volumes/volume-files.ts'
-import { mountFailure } from '#kubelet/given/volumes/volumes.ts'
+import { mountFailure, unsupportedVolume } from '#kubelet/given/volumes/volumes.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Random } from '#simulators/random.ts'
 import type { EventLoop } from './event-loop.ts'
@@ -194,7 +194,7 @@ export function hostWithoutDisk(size: MachineSize): Host {
           if (claim) await sources.persistentVolume(pod.metadata.namespace ?? 'default', claim)
           else if (isMadeOfFiles(volume)) await volumeFiles(pod, volume, sources)
           else if (!volume.emptyDir && !volume.hostPath && !volume.image) {
-            throw new ContainerConfigError(`volume "${volume.name}" has a type that this kubelet does not support`)
+            throw unsupportedVolume(volume)
           }
         } catch (error) {
           throw mountFailure(volume, error)

@@ -37,7 +37,7 @@ it('finds a port by its name, and sends the headers that are given', async () =>
   expect(await httpGet({ ...about, action, container: container() })).toBe(204)
   expect(asked.at(-1)).toMatchObject({
     url: '/ready',
-    headers: { 'user-agent': 'kube-lifecycle/1.32', 'x-from': 'me', accept: '*/*' },
+    headers: { 'user-agent': 'kube-lifecycle/1.37', 'x-from': 'me', accept: '*/*' },
   })
   expect(await httpGet({ ...about, action: { port }, container: container() })).toBe(500)
 })

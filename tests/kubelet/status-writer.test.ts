@@ -24,7 +24,7 @@ it('an answer that arrives after a later watch event does not replace the newer 
 
 it('a deletion wakes the worker of the pod, also if the status writer has read that version first', () => {
   const statuses = createStatusWriter({ client: {} as ApiClient, clock: new VirtualClock(), log: silentLog })
-  const parts = { statuses, prober: { onChange() {} }, tokens: { onRenewed() {} } }
+  const parts = { statuses, prober: { onChange() {} }, tokens: { onRenewed() {} }, certificates: { onAnswered() {} } }
   const workers = new PodWorkers(parts as unknown as SyncParts)
   workers.pause()
   workers.update(podAt('1'), false)
@@ -61,7 +61,12 @@ it.each([
   const clock = new VirtualClock()
   const log = { ...silentLog, error: vi.fn() }
   const statuses = createStatusWriter({ client: { update } as unknown as ApiClient, clock, log })
-  const workers = new PodWorkers({ statuses, prober: { onChange() {} }, tokens: { onRenewed() {} } } as never)
+  const workers = new PodWorkers({
+    statuses,
+    prober: { onChange() {} },
+    tokens: { onRenewed() {} },
+    certificates: { onAnswered() {} },
+  } as never)
   workers.pause()
   workers.update(podAt('1'), false)
   statuses.write('u', () => ({ phase: 'Running' }))

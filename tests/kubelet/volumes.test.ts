@@ -8,7 +8,7 @@ import type { Pod, PodSpec, Stored, Volume } from '#kit/api/objects.ts'
 import { mountRetryMs } from '#kubelet/given/sync/volume-refresh.ts'
 import { writeAtomically } from '#kubelet/given/volumes/atomic-files.ts'
 import type { VolumeSources } from '#kubelet/given/volumes/volume-files.ts'
-import { containerMounts, prepareVolumes, readOnlyVolumes } from '#kubelet/given/volumes/volumes.ts'
+import { containerMounts, prepareVolumes, readOnlyVolumes, unsupportedVolume } from '#kubelet/given/volumes/volumes.ts'
 
 let folder: string
 let root: string
@@ -189,4 +189,8 @@ describe('the volumes of a pod', () => {
     ])
     expect(() => containerMounts(container, {})).toThrow('volume "v" is not one of the pod\'s volumes')
   })
+})
+
+it('the error about a volume of an unsupported type names the type', () => {
+  expect(unsupportedVolume({ name: 'code', gitRepo: { repository: 'a' } }).message).toMatch(/"code".*: gitRepo$/)
 })

@@ -48,6 +48,12 @@ export function mountFailure({ name }: Volume, cause: unknown): Error {
   return new Error(`MountVolume.SetUp failed for volume "${name}" : ${describeError(cause)}`, { cause })
 }
 
+export function unsupportedVolume({ name, ...source }: Volume): Error {
+  return new ContainerConfigError(
+    `volume "${name}" has a type that this kubelet does not support: ${Object.keys(source)}`,
+  )
+}
+
 export async function removeVolumes(podUid: string, rootDir: string, asRoot?: RunAsRoot): Promise<void> {
   const directory = podDir(rootDir, podUid)
   await unmountBelow(directory)
@@ -107,7 +113,7 @@ async function prepareVolume(
   const claimName = claimOf(pod, volume)
   if (claimName) return sources.persistentVolume(pod.metadata.namespace ?? 'default', claimName)
   if (!volume.emptyDir && !volume.image && !isMadeOfFiles(volume)) {
-    throw new ContainerConfigError(`volume "${volume.name}" has a type that this kubelet does not support`)
+    throw unsupportedVolume(volume)
   }
   const directory = volumeDir(rootDir, pod.metadata.uid, volume.name)
   if (volume.image) {
