@@ -33,6 +33,7 @@ export function startStandInNodes(client: ApiClient, clock: Clock, bindsPods = t
 
   function handle(pod: Stored<Pod>): void {
     const { metadata, spec, status } = pod
+    // The writes also name the uid, because a StatefulSet may have created a new pod with this name by then.
     const ref = { namespace: metadata.namespace, name: metadata.name }
     const report = (phase: string, ready: string, address = {}) => {
       const now = new Date(clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
@@ -40,6 +41,7 @@ export function startStandInNodes(client: ApiClient, clock: Clock, bindsPods = t
       const ended = { name: 'c', state: { terminated: { exitCode: 137, finishedAt: now } } }
       const containerStatuses = phase === 'Failed' ? [ended] : []
       return client.patch(resources.pods, { ...ref, subresource: 'status' }, STRATEGIC, {
+        metadata: { uid: metadata.uid },
         status: { phase, conditions, containerStatuses, ...address },
       })
     }
@@ -47,7 +49,7 @@ export function startStandInNodes(client: ApiClient, clock: Clock, bindsPods = t
       later(pod, 'stop', Number(metadata.annotations?.['sim/term-ms'] ?? STOP_MS), async () => {
         const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed'
         if (!hasEnded) await report(spec?.restartPolicy === 'Always' ? 'Succeeded' : 'Failed', 'False')
-        await client.delete(resources.pods, ref, { gracePeriodSeconds: 0 })
+        await client.delete(resources.pods, ref, { gracePeriodSeconds: 0, preconditions: { uid: metadata.uid } })
       })
     } else if (!spec?.nodeName) {
       if (bindsPods) later(pod, 'bind', 0, () => bind(pod))

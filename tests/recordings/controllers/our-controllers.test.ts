@@ -1,10 +1,11 @@
 /**
- * Replay of the scenarios in which a kube-controller-manager 1.32 was recorded. On the same requests of users and
- * kubelets, our controllers must make the writes in `scenarios/`.
+ * Replay of the scenarios in which kube-controller-manager 1.37 was recorded. On the same requests of users and
+ * kubelets, our controllers must reach the same outcomes (`outcome.ts`), except for the differences in `accepted.ts`.
  *
- * These are the writes of our controllers, after a comparison with upstream's. It found three lasting differences:
- * - Upstream removes the taints of a recovered node one after the other.
- * - It deletes the contents of a namespace as collections, and in 1.32 not the pods first.
+ * They must also make the writes in `scenarios/`. These are our own writes, so they show each change in how our
+ * controllers get there. Upstream takes another way in some cases:
+ * - It removes the taints of a recovered node one after the other.
+ * - It deletes the contents of a namespace as collections.
  * - When a Deployment is rolled back, it writes the annotations of a ReplicaSet before it scales it.
  *
  * Usually, this file replays the largest group of scenarios for each subject, and `small-scenario-groups.test.ts` the others.

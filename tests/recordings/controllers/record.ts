@@ -8,6 +8,7 @@
 import { request as httpsRequest } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
@@ -27,8 +28,11 @@ const GROUPS_AT_ONCE = 5
 const MINUTE_MS = 60_000
 /** The garbage collector and the quota controller ask for all kinds first, so they begin after the others. */
 const LAST_CONTROLLERS_MS = 3_000
-/** Longer than a stand-in node needs to start or stop a pod. */
-const QUIET_MS = 1_000
+/** Longer than a stand-in node needs to start or stop a pod, and than the Job controller collects changes. */
+const QUIET_MS = 1_300
+/** A controller may never come to rest. */
+const LONGEST_SETTLING_MS = 3_000
+const CHECK_EVERY_MS = 50
 
 /** @param programs the folder with kube-apiserver and kube-controller-manager */
 export async function recordControllers(programs: string): Promise<void> {
@@ -51,7 +55,7 @@ export async function recordControllers(programs: string): Promise<void> {
   )
 }
 
-export async function recordGroup(server: RealApiServer, group: Group): Promise<Outcome[]> {
+async function recordGroup(server: RealApiServer, group: Group): Promise<Outcome[]> {
   const { client } = server
   await using manager = server.start('kube-controller-manager', flagsOf(server, group))
   await untilControllersRun(manager, client)
@@ -70,10 +74,16 @@ export async function recordGroup(server: RealApiServer, group: Group): Promise<
   const startMs = startOf(group)
   const cluster = {
     client,
-    send: (request: ApiCall) => send(server, translated(request, names, startMs - group.startMs)),
+    async send(request: ApiCall) {
+      const call = translated(request, names, startMs - group.startMs)
+      if (/\/pods\/.*\/status$/.test(call.path)) await untilStarted(client, call.path)
+      return send(server, call)
+    },
     advanceTo: (atMs: number) => sleep(Math.max(0, startMs + atMs - Date.now())),
     async settle() {
-      while (Date.now() < lastUpdateMs + QUIET_MS) await sleep(lastUpdateMs + QUIET_MS - Date.now())
+      const limitMs = Date.now() + LONGEST_SETTLING_MS
+      const remainingMs = () => Math.min(lastUpdateMs + QUIET_MS, limitMs) - Date.now()
+      while (remainingMs() > 0) await sleep(remainingMs())
     },
   }
   const outcomes: Outcome[] = []
@@ -96,6 +106,7 @@ function flagsOf(server: RealApiServer, { options }: Group): string[] {
     `--cluster-cidr=${CLUSTER_CIDR}`,
     `--node-monitor-period=${NODE_MONITOR_PERIOD_MS}ms`,
     `--node-monitor-grace-period=${options.nodeMonitorGracePeriodMs}ms`,
+    `--node-startup-grace-period=${options.nodeMonitorGracePeriodMs}ms`,
     `--service-account-private-key-file=${join(server.folder, 'service-account.key')}`,
     `--flex-volume-plugin-dir=${join(server.folder, 'volume-plugins')}`,
     ...(options.terminatedPodThreshold ? [`--terminated-pod-gc-threshold=${options.terminatedPodThreshold}`] : []),
@@ -126,6 +137,16 @@ function translated(request: ApiCall, names: GeneratedNames, laterMs: number): A
   // The fraction of a second stays as it is, because some fields must have one, and the others must not.
   const later = (time: string) => new Date(Date.parse(`${time}Z`) + laterMs).toISOString().slice(0, time.length)
   return JSON.parse(text.replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d/g, later))
+}
+
+/** A real cluster is slower than ours, so a stand-in node could start a pod just after a request has ended it. */
+async function untilStarted(client: ApiClient, path: string): Promise<void> {
+  const limitMs = Date.now() + QUIET_MS
+  while (Date.now() < limitMs) {
+    const pod = (await unlessMissing(client.raw('GET', path))) as Pod | undefined
+    if (pod?.status?.phase !== 'Pending') return
+    await sleep(CHECK_EVERY_MS)
+  }
 }
 
 function send({ url, token, connection }: RealApiServer, call: ApiCall): Promise<unknown> {

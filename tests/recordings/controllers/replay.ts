@@ -9,6 +9,9 @@ import { VirtualClock } from '#simulators/virtual-clock.ts'
 import { onlyForOurSolution } from '#testing/our-solution.ts'
 import { startHandler } from '#tests/apiserver/testing/handler-in-memory.ts'
 import { startStandInNodes } from '../../controllers/testing/stand-in-nodes.ts'
+import { recordedLines } from '../files.ts'
+import { ACCEPTED } from './accepted.ts'
+import { OUTCOMES, type Outcome } from './outcome.ts'
 import { CLUSTER_CIDR, NODE_MONITOR_PERIOD_MS, play } from './play.ts'
 import { type Group, readGroups, type Write } from './scenario-files.ts'
 
@@ -27,7 +30,10 @@ export const mainGroups = groups.filter((group) => largest.get(subjectOf(group))
 
 export const titled = (chosen: readonly Group[]) => chosen.map((group) => ({ name: group.scenarios[0]?.name, group }))
 
-/** Fails unless our controllers make the recorded writes. With UPDATE=1, it puts the new writes into the group instead. */
+/**
+ * Fails unless our controllers reach upstream's outcomes, and make the stored writes. With UPDATE=1, it puts the new
+ * writes into the group instead of comparing them.
+ */
 export async function replay(group: Group): Promise<void> {
   const { startMs, options, scenarios } = group
   if (scenarios.some(({ writes }) => writes.some(({ request }) => SHOWS_A_CHOICE.test(request)))) {
@@ -50,16 +56,33 @@ export async function replay(group: Group): Promise<void> {
   }
   try {
     for (const scenario of scenarios) {
-      await play(scenario, { client: observer, send: server.sendCall, advanceTo })
+      const facts = await play(scenario, { client: observer, send: server.sendCall, advanceTo })
       const writes = recorder.take()
       if (process.env.UPDATE) scenario.writes = writes
       expect(writes, scenario.name).toEqual(scenario.writes)
+      expect(differences(scenario.name, facts), `the outcome of ${scenario.name}`).toEqual([])
     }
   } finally {
     nodes.stop()
     await (await starting).stop()
     server.stop()
   }
+}
+
+const upstream = new Map(recordedLines<Outcome>(OUTCOMES).map(({ scenario, facts }) => [scenario, facts]))
+
+/** The facts that one side has more often than the other, except for the accepted ones. */
+function differences(name: string, ours: readonly string[]): string[] {
+  const theirs = upstream.get(name) ?? ['This scenario is not recorded.']
+  const surplus = (facts: readonly string[], others: readonly string[]) => {
+    const unmatched = Map.groupBy(others, (fact) => fact)
+    return facts.filter((fact) => unmatched.get(fact)?.pop() === undefined)
+  }
+  const accepted = ACCEPTED.filter(({ scenario }) => scenario?.test(name) ?? true)
+  return [
+    ...surplus(ours, theirs).map((fact) => `ours: ${fact}`),
+    ...surplus(theirs, ours).map((fact) => `upstream's: ${fact}`),
+  ].filter((difference) => !accepted.some(({ text }) => text.test(difference)))
 }
 
 /** Steps 4.4 and 4.7 leave open which names these objects get, and which ones stay. */

@@ -9,6 +9,7 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { hasReason } from '#kit/api/status-error.ts'
+import type { Action } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import type { Executor } from '../framework/executor.ts'
@@ -43,10 +44,7 @@ export function startReplicaSetController(
       expectationsMet: expectations.met(key, nowMs),
       nowMs,
     })
-    const actions =
-      resource === 'replicaSets'
-        ? withTerminatingReplicas(decision.actions, owner, pods.byIndex('byOwner', owner.metadata.uid))
-        : decision.actions
+    const actions = withAllCounts(decision.actions, owner)
     try {
       await performExpecting({ expectations, executor, clock: context.clock }, key, actions)
     } catch (error) {
@@ -68,7 +66,12 @@ export function startReplicaSetController(
   async function reportFailure(owner: Stored<Replicator>, executor: Executor, message: string): Promise<void> {
     const own = pods.byIndex('byOwner', owner.metadata.uid).filter(isActive)
     const update = failureUpdate(owner, resource, own, message, context.clock.now())
-    if (update) await executor.perform([update])
+    if (update) await executor.perform(withAllCounts([update], owner))
+  }
+
+  function withAllCounts(actions: readonly Action[], owner: Stored<Replicator>): readonly Action[] {
+    if (resource !== 'replicaSets') return actions
+    return withTerminatingReplicas(actions, owner, pods.byIndex('byOwner', owner.metadata.uid))
   }
 
   /** The key of the owner of this pod, if that owner is of the kind that this controller manages. */
