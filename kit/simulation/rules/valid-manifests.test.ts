@@ -92,6 +92,13 @@ const MANIFESTS: Readonly<Record<string, readonly object[]>> = {
     pod('deadline', { activeDeadlineSeconds: 5 }),
     pod('crashing', { containers: [{ ...MAIN, command: shell('exit 1') }] }),
   ],
+  'StatefulSets that replace two pods at a time': ['web:1', 'web:2'].flatMap((image) =>
+    ['OrderedReady', 'Parallel'].map((podManagementPolicy) => {
+      const updateStrategy = { rollingUpdate: { maxUnavailable: 2 } }
+      const spec = { replicas: 3, serviceName: 'db', podManagementPolicy, updateStrategy }
+      return workload('StatefulSet', podManagementPolicy.toLowerCase(), spec, { containers: [{ ...MAIN, image }] })
+    }),
+  ),
   'Services and refused pods': [
     node('node-1', { [ZONE]: 'a' }),
     node('node-2', { [ZONE]: 'b' }),

@@ -30,6 +30,11 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
     reason: 'Our autoscaler adds this second Event only if a pod has no request.',
   },
   {
+    scenario: /^hpa-/,
+    text: /^upstream's: HorizontalPodAutoscaler h status\.currentMetrics\[\]\.type: $/,
+    reason: 'Upstream lists an empty entry for a metric that it cannot read.',
+  },
+  {
     text: /: Event PersistentVolume pv-del Warning VolumeFailedDelete: /,
     reason: 'Upstream can delete host paths below /tmp. Ours deletes only the volumes of its provisioner, and says so.',
   },
