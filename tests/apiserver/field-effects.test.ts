@@ -107,7 +107,7 @@ function workingKinds(): string[] {
   const page = readFileSync(join(repositoryRoot, 'docs/compatibility.md'), 'utf8')
   const [, table = ''] = /^## Kinds that work$([\s\S]*?)^## /m.exec(page) ?? []
   const names = new Set(table.split('\n').flatMap((row) => row.split('|')[1]?.match(/\w+/g) ?? []))
-  names.add('ValidatingAdmissionPolicyBinding')
+  names.add('ValidatingAdmissionPolicyBinding').add('MutatingAdmissionPolicyBinding')
   // Other versions of a kind are converted to the stored one.
   const rows = kindRows.filter(({ resource, conversion }) => names.has(resource.kind) && !conversion)
   return rows.map(({ resource }) => schemaNameOf(resource))

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PLUGIN_NAMES } from '#apiserver/given/admission/chain.ts'
 import { dynamicAdmission } from '#apiserver/given/extensions/dynamic-admission/extension.ts'
+import { MUTATING_POLICIES } from '#apiserver/given/extensions/dynamic-admission/policies/mutating-admission-policy.ts'
 import { MUTATING_WEBHOOKS } from '#apiserver/given/extensions/dynamic-admission/webhooks/mutating.ts'
 import { type InMemoryHandler, startHandler } from '../testing/handler-in-memory.ts'
 
@@ -60,7 +61,7 @@ it('an Ingress without a class gets the default one', async () => {
   expect(await create('old', { 'kubernetes.io/ingress.class': 'nginx' })).toBeUndefined()
 })
 
-/** `kube-apiserver --help` lists two more, which do nothing by default: their kinds are alpha, and not served. */
+/** `kube-apiserver --help` lists two more: for pod groups, which are off, and for features that nodes declare. */
 const ON_BY_DEFAULT = [
   'NamespaceLifecycle',
   'LimitRanger',
@@ -79,6 +80,7 @@ const ON_BY_DEFAULT = [
   'ClusterTrustBundleAttest',
   'CertificateSubjectRestriction',
   'DefaultIngressClass',
+  'MutatingAdmissionPolicy',
   'MutatingAdmissionWebhook',
   'PodResizeValidator',
   'ValidatingAdmissionPolicy',
@@ -86,8 +88,8 @@ const ON_BY_DEFAULT = [
   'ResourceQuota',
 ]
 
-it('all plugins exist that are on by default in kube-apiserver 1.32', () => {
+it('all plugins exist that are on by default in kube-apiserver', () => {
   const { validating } = dynamicAdmission.admission!
-  const names = [...PLUGIN_NAMES, MUTATING_WEBHOOKS, ...validating.map(({ name }) => name)]
+  const names = [...PLUGIN_NAMES, MUTATING_POLICIES, MUTATING_WEBHOOKS, ...validating.map(({ name }) => name)]
   expect(names.sort()).toEqual([...ON_BY_DEFAULT, 'NodeRestriction'].sort())
 })
