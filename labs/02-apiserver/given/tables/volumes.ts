@@ -35,7 +35,8 @@ const defaultClasses = new WeakMap<readonly StorageClass[], string | undefined>(
 
 /** If several classes are marked as the default, new claims get the newest one. */
 function defaultClassIn(list: readonly StorageClass[]): string | undefined {
-  if (!defaultClasses.has(list)) defaultClasses.set(list, newestDefault(list as Stored<ApiObject>[], ...DEFAULT_CLASS))
+  if (!defaultClasses.has(list))
+    defaultClasses.set(list, newestDefault(list as readonly Stored<ApiObject>[], ...DEFAULT_CLASS))
   return defaultClasses.get(list)
 }
 
