@@ -15,7 +15,7 @@ it("a pod's generation counts the changes of its spec and its deletion, but not 
   const read = async () => (await handler.send('GET', `${PODS}/web`)).object
   const spec = { containers: [{ name: 'main', image: 'web:1' }] }
   await handler.send('POST', PODS, { metadata: { name: 'web', generation: 100 }, spec })
-  expect((await read()).metadata?.generation).toBe(1)
+  expect((await read())?.metadata?.generation).toBe(1)
 
   const binding = { metadata: { name: 'web' }, target: { name: 'node-1' } }
   await handler.send('POST', `${PODS}/web/binding`, binding)
@@ -24,8 +24,8 @@ it("a pod's generation counts the changes of its spec and its deletion, but not 
 
   const ephemeralContainers = [{ name: 'look', image: 'tools:1' }]
   await handler.send('PUT', `${PODS}/web/ephemeralcontainers`, { ...bound, spec: { ...spec, ephemeralContainers } })
-  expect((await read()).metadata?.generation).toBe(2)
+  expect((await read())?.metadata?.generation).toBe(2)
 
   await handler.send('DELETE', `${PODS}/web`)
-  expect((await read()).metadata?.generation).toBe(3)
+  expect((await read())?.metadata?.generation).toBe(3)
 })

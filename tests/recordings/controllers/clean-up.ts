@@ -10,7 +10,7 @@ export async function cleanUp(client: ApiClient): Promise<void> {
   for (const kind of [...KINDS, 'services', 'storageClasses', 'leases', 'coreEvents'] as const) {
     const { items } = await client.list<ApiObject>(resources[kind])
     const isLeft = (object: Stored<ApiObject>) =>
-      belongsToScenario(object) || ['Event', 'Lease'].includes(object.kind ?? '')
+      belongsToScenario(object) || ['Event', 'Lease'].includes(String(object.kind))
     await Promise.all(items.filter(isLeft).map((object) => remove(client, resources[kind], object)))
   }
   const finalized = { metadata: { name: 'live' }, spec: { finalizers: [] } }
