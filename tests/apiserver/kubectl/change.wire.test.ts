@@ -118,7 +118,7 @@ describeKubectl('apply, edit, replace, patch, set, label', ({ output, failure, r
       'The request is invalid: the server rejected our request due to an error in our request\n',
     )
     expect(await failure(patch('merge', '{"spec":{"selector":{"matchLabels":{"app":"other"}}}}'))).toBe(
-      'The Deployment "web" is invalid: \n* spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`\n* spec.selector: Invalid value: v1.LabelSelector{MatchLabels:{"app":"other"}, MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: field is immutable\n',
+      'The Deployment "web" is invalid: \n* spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`\n* spec.selector: Invalid value: {"matchLabels":{"app":"other"}}: field is immutable\n',
     )
     expect(await failure(`patch svc web --type=merge -p '{"spec":{"clusterIP":"10.96.9.9"}}'`)).toBe(
       'The Service "web" is invalid: spec.clusterIPs[0]: Invalid value: ["10.96.9.9"]: may not change once set\n',
