@@ -9,7 +9,7 @@ import { expect } from 'vitest'
 import { readTranscript } from '#course/guides/transcript.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
-import { withoutDeletionNamespace } from '#tests/apiserver/testing/kubectl.ts'
+import { inInstalledWording } from '#tests/recordings/kubectl/older-wording.ts'
 import { createKitFolder } from '#tests/testing/kit-folder.ts'
 import { ANSWER_WITHIN_MS, createSecondTerminal, ownName } from './second-terminal.ts'
 
@@ -62,7 +62,7 @@ async function typeExperiment(markdown: string, unused: UnusedPatterns): Promise
       const typeAndCompare = async () => {
         const output = normalized((await terminal.run(command)).output)
         if (pattern) expect(output, command).toMatch(pattern)
-        else expect(output, command).toBe(shown)
+        else expect(inInstalledWording(output), command).toBe(inInstalledWording(shown))
         outputs.push(output)
       }
       await eventually(typeAndCompare, MAY_REPEAT.test(command) ? ANSWER_WITHIN_MS : 0)
@@ -83,5 +83,5 @@ function commandsIn(markdown: string): { command: string; shown: string }[] {
 }
 
 function normalized(output: string): string {
-  return withoutDeletionNamespace(output).replaceAll(ownName('book'), 'book').replace(/ +$/gm, '').trimEnd()
+  return output.replaceAll(ownName('book'), 'book').replace(/ +$/gm, '').trimEnd()
 }

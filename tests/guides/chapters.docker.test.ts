@@ -21,12 +21,12 @@ const PATTERNS: Readonly<Record<string, Patterns>> = {
       /server: https:.*cluster: brain-and-muscle-book\n +user: anna\n.*current-context: anna\n.*anna\.key$/s,
     'auth whoami': /\nUsername +anna\nGroups +\[shop-team system:authenticated\]$/,
     '--user=expired': /^error: You must be logged in to the server \(.*\)$/,
-    // Newer versions of kubectl have another format for their log.
+    // Older versions of kubectl have another format for their log.
     '-v=6':
       /GET.*\/apis\/apps\/v1\/namespaces\/socks\/deployments\/blog.*404 Not Found.*\n.*POST.*\/deployments\?.*201 Created/,
     'get pods -l': /^NAME +READY +STATUS +RESTARTS +AGE\nblog-\S+ +1\/1 +Running +0 +\w+$/,
     'blog -o yaml':
-      /last-applied.*generation: 1\n.*uid: .*\nspec:.*replicas: 1\n.*\nstatus:.*observedGeneration: 1\n +readyReplicas: 1\n/s,
+      /last-applied.*generation: 1\n.*uid: .*\nspec:.*replicas: 1\n.*\nstatus:.*observedGeneration: 1\n +readyReplicas: 1\n.*terminatingReplicas: 0\n/s,
   },
   '05-kubelet/containers': {
     '-- ps': [/ 1 sh -c .*\n +\d+ .*node \/shop.*\n +\d+ ps /, / 1 (\{.*\} )?node \/shop.*\n +\d+ ps /],
@@ -35,7 +35,7 @@ const PATTERNS: Readonly<Record<string, Patterns>> = {
     'docker ps': /^(\S+(demo|shop):1\n){2}\S+pause:1$/,
     $LOOK: [NAMESPACES, NAMESPACES],
     // A busy machine can make each of them longer, so only the lower bound is checked.
-    'time kubectl': [/real\s+(0m(29|[3-5]\d)|[1-9]m)/, /deleted\s+real/],
+    'time kubectl': [/real\s+(0m(29|[3-5]\d)|[1-9]m)/, /deleted.*\s+real/],
   },
   '05-kubelet/limits': {
     'cpu.weight':

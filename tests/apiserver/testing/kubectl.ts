@@ -90,7 +90,7 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
 }
 
 /** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
-export function withoutDeletionNamespace(output: string): string {
+function withoutDeletionNamespace(output: string): string {
   return output.replace(/(?<= deleted) from \S+ namespace/g, '')
 }
 
