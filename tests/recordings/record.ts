@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import { UsageError } from '#terminal/usage-error.ts'
 import { recordPermissions } from './apiserver/permissions/record.ts'
 import { recordDocuments } from './apiserver/record.ts'
+import { recordControllers } from './controllers/record.ts'
 import { recordKubectl } from './kubectl/record.ts'
 import { startRealApiServer } from './real-programs.ts'
 import { recordVerdicts } from './requests/verdicts.ts'
@@ -20,6 +21,7 @@ const PARTS: Readonly<Record<string, (programs: string) => Promise<void>>> = {
   permissions: recordPermissions,
   kubectl: recordKubectl,
   scheduler: recordScheduler,
+  controllers: recordControllers,
 }
 
 /** @param only the names of parts, with commas between them. Default: all. */
