@@ -3,14 +3,7 @@
  *
  * Source: kubernetes `pkg/printers/internalversion/printers.go`.
  */
-import type {
-  ApiObject,
-  CSIDriver,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  StorageClass,
-  Stored,
-} from '#kit/api/objects.ts'
+import type { CSIDriver, PersistentVolume, PersistentVolumeClaim, StorageClass, Stored } from '#kit/api/objects.ts'
 import { newestDefault } from '../admission/plugins/storage.ts'
 import {
   ageColumn,
@@ -36,7 +29,7 @@ const defaultClasses = new WeakMap<readonly StorageClass[], string | undefined>(
 /** If several classes are marked as the default, new claims get the newest one. */
 function defaultClassIn(list: readonly StorageClass[]): string | undefined {
   if (!defaultClasses.has(list))
-    defaultClasses.set(list, newestDefault(list as readonly Stored<ApiObject>[], ...DEFAULT_CLASS))
+    defaultClasses.set(list, newestDefault(list as readonly Stored<StorageClass>[], ...DEFAULT_CLASS))
   return defaultClasses.get(list)
 }
 

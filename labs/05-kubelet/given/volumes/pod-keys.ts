@@ -3,7 +3,7 @@
  * (PKCS #10), which has the public key, and whose signature proves that the kubelet has the private one.
  */
 import 'reflect-metadata'
-import { KeyObject, webcrypto } from 'node:crypto'
+import { KeyObject, type webcrypto } from 'node:crypto'
 import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509'
 
 export interface PodKey {
@@ -12,6 +12,9 @@ export interface PodKey {
   /** DER, as Base64. */
   readonly request: string
 }
+
+/** Any algorithm with a pair of keys will do, because it only chooses the type of the result. */
+type KeyPairAlgorithm = webcrypto.EcKeyGenParams
 
 const rsa = (modulusLength: number) => {
   return { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256', modulusLength, publicExponent: Uint8Array.of(1, 0, 1) }
@@ -29,11 +32,11 @@ const ALGORITHMS: Readonly<Record<string, { readonly name: string; readonly [par
 export async function createKey(keyType: string): Promise<PodKey> {
   const signingAlgorithm = ALGORITHMS[keyType]
   if (!signingAlgorithm) throw new Error(`unknown key type "${keyType}"`)
-  const keys = (await webcrypto.subtle.generateKey(signingAlgorithm, true, [
+  const keys = await crypto.subtle.generateKey(signingAlgorithm as unknown as KeyPairAlgorithm, true, [
     'sign',
     'verify',
-  ])) as webcrypto.CryptoKeyPair
-  const request = await Pkcs10CertificateRequestGenerator.create({ keys, signingAlgorithm }, webcrypto)
+  ])
+  const request = await Pkcs10CertificateRequestGenerator.create({ keys, signingAlgorithm }, crypto)
   return {
     privateKey: KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString(),
     request: Buffer.from(request.rawData).toString('base64'),

@@ -3,7 +3,7 @@
  * request.
  */
 import 'reflect-metadata'
-import { createPublicKey, type KeyObject, webcrypto } from 'node:crypto'
+import { createPublicKey, type KeyObject } from 'node:crypto'
 import { Pkcs10CertificateRequest } from '@peculiar/x509'
 
 /** The user names (CN) or the groups (O) that the certificate would have. Throws if this is no request. */
@@ -15,5 +15,5 @@ export function subjectField(base64: string, field: 'CN' | 'O'): string[] {
 export async function requestedKey(derBase64: string): Promise<{ key: KeyObject; isSigned: boolean }> {
   const request = new Pkcs10CertificateRequest(Buffer.from(derBase64, 'base64'))
   const key = createPublicKey({ key: Buffer.from(request.publicKey.rawData), format: 'der', type: 'spki' })
-  return { key, isSigned: await request.verify(webcrypto).catch(() => false) }
+  return { key, isSigned: await request.verify(crypto).catch(() => false) }
 }

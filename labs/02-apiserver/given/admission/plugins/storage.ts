@@ -3,7 +3,7 @@
  *
  * Source: kubernetes `plugin/pkg/admission/storage`, `plugin/pkg/admission/network/defaultingressclass`.
  */
-import type { ApiObject, Ingress, PersistentVolumeClaim, StorageClass, Stored } from '#kit/api/objects.ts'
+import type { Ingress, PersistentVolumeClaim, StorageClass, Stored } from '#kit/api/objects.ts'
 import { quantityValue } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { forbidden } from '../../errors.ts'
@@ -36,7 +36,7 @@ export const defaultIngressClass: AdmissionPlugin = {
 }
 
 /** @param annotation "true" at a default class */
-export function newestDefault(classes: readonly Stored<ApiObject>[], ...marks: readonly string[]): string | undefined {
+export function newestDefault(classes: readonly Stored<object>[], ...marks: readonly string[]): string | undefined {
   const defaults = classes.filter(({ metadata }) => marks.some((mark) => metadata.annotations?.[mark] === 'true'))
   const newestFirst = defaults.sort((one, other) =>
     other.metadata.creationTimestamp.localeCompare(one.metadata.creationTimestamp),
