@@ -20,12 +20,15 @@ export interface Needs {
   readonly namespace?: string
 }
 
-/** Everybody may ask who they are, and what they may do. */
-const ABOUT_ONESELF: PolicyRule = {
-  verbs: ['create'],
-  apiGroups: ['authentication.k8s.io', 'authorization.k8s.io'],
-  resources: ['selfsubjectreviews', 'selfsubjectaccessreviews', 'selfsubjectrulesreviews'],
-}
+/** In a new cluster, each service account may ask who it is and what it may do, and may read the trust bundles. */
+const OF_EVERY_ACCOUNT: readonly PolicyRule[] = [
+  {
+    verbs: ['create'],
+    apiGroups: ['authentication.k8s.io', 'authorization.k8s.io'],
+    resources: ['selfsubjectreviews', 'selfsubjectaccessreviews', 'selfsubjectrulesreviews'],
+  },
+  { verbs: ['get', 'list', 'watch'], apiGroups: ['certificates.k8s.io'], resources: ['clustertrustbundles'] },
+]
 
 /** No account may do more than its program needs. Call it last: see `TooManyRights`. */
 export async function demandLeastRights(stage: IncidentStage, needs: Needs): Promise<void> {
@@ -47,7 +50,7 @@ export async function demandLeastRights(stage: IncidentStage, needs: Needs): Pro
   for (const account of new Set(accounts)) {
     for (const namespace of new Set(namespaces)) {
       const isAtWork = ownAccounts.has(account) && (needs.namespace ?? namespace) === namespace
-      const allowed = isAtWork ? [ABOUT_ONESELF, needs.rule] : [ABOUT_ONESELF]
+      const allowed = isAtWork ? [...OF_EVERY_ACCOUNT, needs.rule] : OF_EVERY_ACCOUNT
       const [spare] = uncoveredRules(allowed, await rulesOf(stage, account, namespace))
       if (!spare) continue
       const verb = spare.verbs[0] === '*' ? 'do anything with' : spare.verbs[0]
