@@ -44,7 +44,9 @@ describeWith(['kubectl'], 'kubectl with one of each kind', () => {
     const listed = kindRows
       .filter(({ verbs, virtual }) => verbs.includes('list') && !virtual)
       .map(({ resource }) => resource.kind)
-    expect(new Set(listed)).toEqual(new Set([...kinds, ...others, 'Service', 'ServiceAccount']))
+    // These need keys, and have tests of their own.
+    const ofCertificates = ['ClusterTrustBundle', 'PodCertificateRequest']
+    expect(new Set(listed)).toEqual(new Set([...kinds, ...others, ...ofCertificates, 'Service', 'ServiceAccount']))
   })
 
   it("lists them with upstream's columns", async () => {
@@ -57,8 +59,16 @@ describeWith(['kubectl'], 'kubectl with one of each kind', () => {
   })
 
   it('describes them', async () => {
-    // kubectl wants to read the certificate request; and there is no event, lease, or metric here.
-    const left = new Set(['certificatesigningrequests', 'events', 'leases'])
+    // kubectl wants to read the certificate request; and there is no event, lease, metric or other certificate here.
+    const left = new Set([
+      'certificatesigningrequests',
+      'clustertrustbundles',
+      'podcertificaterequests',
+      'events',
+      'leases',
+    ])
+    // An older kubectl asks for these in a beta version, which Kubernetes no longer serves either.
+    for (const plural of ['ipaddresses', 'servicecidrs', 'volumeattributesclasses']) left.add(plural)
     const described = kindRows.filter(
       ({ verbs, resource: { group, plural } }) =>
         verbs.includes('list') && !left.has(plural) && group !== 'metrics.k8s.io',

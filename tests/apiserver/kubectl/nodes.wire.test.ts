@@ -9,7 +9,7 @@ describeKubectl('for nodes and certificates', ({ output, failure, run, server })
     expect(await output('cordon node-1')).toBe('node/node-1 cordoned\n')
     expect(await output('cordon node-1')).toBe('node/node-1 already cordoned\n')
     expect(await output('get nodes -o wide')).toMatch(
-      /^NAME +STATUS +ROLES +AGE +VERSION +INTERNAL-IP +EXTERNAL-IP +OS-IMAGE +KERNEL-VERSION +CONTAINER-RUNTIME\nnode-1 +Ready,SchedulingDisabled +<none> +[\dms]+ +v1\.32\.0 +127\.0\.0\.1 +<none> +Linux +6\.1 +containerd:\/\/1\n$/,
+      /^NAME +STATUS +ROLES +AGE +VERSION +INTERNAL-IP +EXTERNAL-IP +OS-IMAGE +KERNEL-VERSION +CONTAINER-RUNTIME\nnode-1 +Ready,SchedulingDisabled +<none> +[\dms]+ +v1\.37\.0 +127\.0\.0\.1 +<none> +Linux +6\.1 \(amd64\) +containerd:\/\/1\n$/,
     )
     expect(await output('uncordon node-1')).toBe('node/node-1 uncordoned\n')
   })

@@ -1,5 +1,5 @@
 /**
- * API objects in protobuf, compared with the bytes of upstream 1.32: of kube-apiserver, for small objects, and of the
+ * API objects in protobuf, compared with the bytes of upstream: of kube-apiserver, for small objects, and of the
  * generated code, for an object of each kind with a value in every field.
  */
 
@@ -17,30 +17,30 @@ import { filledMessage } from './filled-message.ts'
 const encode = (object: ApiObject) => Buffer.concat([...protobufPieces(object)])
 const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex').slice(0, 12)
 
-/** Of upstream's bytes, when every field has a value. */
+/** The SHA-256 of upstream's bytes, when every field has a value: of its files in `k8s.io/api/testdata/HEAD`. */
 const digests: readonly [apiVersion: string, kind: string, digest: string][] = [
   ['v1', 'ConfigMap', '8f1b931b2e42'],
   ['v1', 'Endpoints', '443ac034d979'],
   ['v1', 'Event', '5ffea2b263c5'],
   ['v1', 'Namespace', 'd1fabb49631b'],
-  ['v1', 'Node', '60892ed7a682'],
-  ['v1', 'Pod', '7372a237c082'],
-  ['v1', 'ReplicationController', 'd55389d60af3'],
+  ['v1', 'Node', '43a8ba56240b'],
+  ['v1', 'Pod', '747978b9b62f'],
+  ['v1', 'ReplicationController', 'd071c96e7fc6'],
   ['v1', 'Secret', 'bdcb33a8e0c2'],
   ['v1', 'ServiceAccount', '49ab731646ac'],
   ['v1', 'Service', 'e608d81bb362'],
   ['v1', 'LimitRange', 'b95241b143d0'],
   ['v1', 'PersistentVolume', '169f1b5638c3'],
-  ['v1', 'PersistentVolumeClaim', '847d08b1258c'],
-  ['v1', 'PodTemplate', '1c1d758eddbd'],
+  ['v1', 'PersistentVolumeClaim', 'a2130d8481da'],
+  ['v1', 'PodTemplate', '5f5c937c05cc'],
   ['v1', 'ResourceQuota', '70965be99492'],
   ['v1', 'Binding', '8809114edf57'],
   ['v1', 'ComponentStatus', '2e64db81c786'],
   ['apps/v1', 'ControllerRevision', 'e257fffa44c1'],
-  ['apps/v1', 'DaemonSet', 'e2e7db20afb3'],
-  ['apps/v1', 'Deployment', 'f940f23c2b94'],
-  ['apps/v1', 'ReplicaSet', '0797c2539433'],
-  ['apps/v1', 'StatefulSet', '9cdd8776cf24'],
+  ['apps/v1', 'DaemonSet', 'b8c895ab829c'],
+  ['apps/v1', 'Deployment', '48f38633ca8b'],
+  ['apps/v1', 'ReplicaSet', '2bf481d06c8e'],
+  ['apps/v1', 'StatefulSet', '318bc54d0984'],
   ['events.k8s.io/v1', 'Event', 'cd78bb3ba803'],
   ['authentication.k8s.io/v1', 'SelfSubjectReview', '7230e42f3419'],
   ['authentication.k8s.io/v1', 'TokenReview', 'd9af1a59683d'],
@@ -48,10 +48,10 @@ const digests: readonly [apiVersion: string, kind: string, digest: string][] = [
   ['authorization.k8s.io/v1', 'SelfSubjectAccessReview', 'd15e42449436'],
   ['authorization.k8s.io/v1', 'SelfSubjectRulesReview', 'c59ea06fc235'],
   ['authorization.k8s.io/v1', 'SubjectAccessReview', '67698e2eee17'],
-  ['autoscaling/v2', 'HorizontalPodAutoscaler', '3268264dd7ec'],
+  ['autoscaling/v2', 'HorizontalPodAutoscaler', '9d59923454c5'],
   ['autoscaling/v1', 'HorizontalPodAutoscaler', '5470cc4d18d2'],
-  ['batch/v1', 'CronJob', '62d8eea8c271'],
-  ['batch/v1', 'Job', '5671c044c07b'],
+  ['batch/v1', 'CronJob', '9cea972ca4e2'],
+  ['batch/v1', 'Job', '48c51f78fe5e'],
   ['certificates.k8s.io/v1', 'CertificateSigningRequest', 'cf5960e689e8'],
   ['networking.k8s.io/v1', 'IngressClass', 'b50ff7b6db80'],
   ['networking.k8s.io/v1', 'Ingress', '3960d66e3dec'],
@@ -61,11 +61,11 @@ const digests: readonly [apiVersion: string, kind: string, digest: string][] = [
   ['rbac.authorization.k8s.io/v1', 'ClusterRole', 'f7ec86bc2b03'],
   ['rbac.authorization.k8s.io/v1', 'RoleBinding', '810e15f22901'],
   ['rbac.authorization.k8s.io/v1', 'Role', '331f4d52659a'],
-  ['storage.k8s.io/v1', 'CSIDriver', '8db3ab5faecd'],
-  ['storage.k8s.io/v1', 'CSINode', '3e60d3589154'],
+  ['storage.k8s.io/v1', 'CSIDriver', '5809240929c6'],
+  ['storage.k8s.io/v1', 'CSINode', '4a99325d3662'],
   ['storage.k8s.io/v1', 'CSIStorageCapacity', '1100c11e3a17'],
   ['storage.k8s.io/v1', 'StorageClass', '94d3eb0fcece'],
-  ['storage.k8s.io/v1', 'VolumeAttachment', '86d402438b94'],
+  ['storage.k8s.io/v1', 'VolumeAttachment', 'fac6d6723b83'],
   ['admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', '2748aaee4584'],
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', '05e5f743432c'],
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', '262c402f5e5d'],
@@ -73,12 +73,25 @@ const digests: readonly [apiVersion: string, kind: string, digest: string][] = [
   ['scheduling.k8s.io/v1', 'PriorityClass', 'c90779f50337'],
   ['coordination.k8s.io/v1', 'Lease', '388c7d21f5a5'],
   ['node.k8s.io/v1', 'RuntimeClass', '80aeaf064d88'],
-  ['discovery.k8s.io/v1', 'EndpointSlice', 'e8a0fba0a51d'],
+  ['discovery.k8s.io/v1', 'EndpointSlice', '9fa727d8bf11'],
   ['flowcontrol.apiserver.k8s.io/v1', 'FlowSchema', 'acf8b5cee500'],
   ['flowcontrol.apiserver.k8s.io/v1', 'PriorityLevelConfiguration', '5fb0bdb33292'],
+  ['admissionregistration.k8s.io/v1', 'MutatingAdmissionPolicy', 'bd1598c9a47e'],
+  ['admissionregistration.k8s.io/v1', 'MutatingAdmissionPolicyBinding', 'ac4b529e6ef8'],
+  ['certificates.k8s.io/v1', 'ClusterTrustBundle', '2944bf4b10ae'],
+  ['certificates.k8s.io/v1', 'PodCertificateRequest', 'ac8c004245e1'],
+  ['networking.k8s.io/v1', 'IPAddress', '05f69a1e9c9c'],
+  ['networking.k8s.io/v1', 'ServiceCIDR', 'fe7fdee48e79'],
+  ['resource.k8s.io/v1', 'DeviceClass', '7f0f6b482df6'],
+  ['resource.k8s.io/v1', 'DeviceTaintRule', 'e7bdb12477c4'],
+  ['resource.k8s.io/v1', 'ResourceClaim', '026d7ffb83a8'],
+  ['resource.k8s.io/v1', 'ResourceClaimTemplate', '3452033e4f3f'],
+  ['resource.k8s.io/v1', 'ResourceSlice', '69a68083d7cb'],
+  ['storage.k8s.io/v1', 'VolumeAttributesClass', '919fdab78d07'],
+  ['storagemigration.k8s.io/v1', 'StorageVersionMigration', 'e6a21d896c68'],
   ['autoscaling/v1', 'Scale', '119e2b1d1d38'],
   ['policy/v1', 'Eviction', '1306160c4ae5'],
-  ['authentication.k8s.io/v1', 'TokenRequest', '412b115e0ce7'],
+  ['authentication.k8s.io/v1', 'TokenRequest', '3463abc4ad99'],
 ]
 
 const configMap: ApiObject = {
@@ -176,7 +189,7 @@ describe('objects in protobuf', () => {
   })
 
   it('have the bytes of kube-apiserver when they are schemas of custom resources', () => {
-    expect(digest(encode(definition))).toBe('1d42c72cbc9d')
+    expect(digest(encode(definition))).toBe('36192a3da00a')
     expect(decodeProtobuf(encode(definition))).toEqual(definition)
   })
 

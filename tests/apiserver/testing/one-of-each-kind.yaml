@@ -209,3 +209,62 @@ type: Normal
 reportingController: c
 reportingInstance: i
 regarding: {kind: Pod, name: p, namespace: default}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: x}
+spec:
+  matchConstraints: {resourceRules: [{apiGroups: [x.org], apiVersions: [v1], operations: [CREATE], resources: [things]}]}
+  reinvocationPolicy: Never
+  mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: "Object{}"}}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: x}
+spec: {policyName: x}
+---
+apiVersion: networking.k8s.io/v1
+kind: IPAddress
+metadata: {name: 10.200.0.1}
+spec: {parentRef: {resource: services, namespace: default, name: x}}
+---
+apiVersion: networking.k8s.io/v1
+kind: ServiceCIDR
+metadata: {name: x}
+spec: {cidrs: [10.200.0.0/24]}
+---
+apiVersion: resource.k8s.io/v1
+kind: DeviceClass
+metadata: {name: x}
+spec: {selectors: [{cel: {expression: "true"}}]}
+---
+apiVersion: resource.k8s.io/v1
+kind: DeviceTaintRule
+metadata: {name: x}
+spec: {taint: {key: x.org/broken, effect: NoSchedule}}
+---
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaim
+metadata: {name: x}
+spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: x}}]}}
+---
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaimTemplate
+metadata: {name: x}
+spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: x}}]}}}
+---
+apiVersion: resource.k8s.io/v1
+kind: ResourceSlice
+metadata: {name: x}
+spec: {driver: x.org, allNodes: true, pool: {name: x, generation: 1, resourceSliceCount: 1}}
+---
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttributesClass
+metadata: {name: x}
+driverName: x.org
+parameters: {speed: high}
+---
+apiVersion: storagemigration.k8s.io/v1
+kind: StorageVersionMigration
+metadata: {name: x}
+spec: {resource: {group: "", resource: secrets}}
