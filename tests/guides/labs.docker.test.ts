@@ -3,7 +3,7 @@
  * With simulated pods, it follows the core, and the commands under "Predict" of the other steps.
  *
  * A step of the core needs those before it. To run one lab: npm test -- guides/labs -t 'lab 4 with docker'
- * To run only its core, or one other step, add `core` or `extension 4.12$` to that title.
+ * To run only its core, or one other step, add ` > core` or ` > extension 4.12$` to that title.
  *
  * @module-tag slow
  * @module-tag own-process
