@@ -180,8 +180,10 @@ describe('imports', () => {
   it('lead from the core of the API server to no sockets, files or processes, because it also runs inside a web page', () => {
     const files = loadedBy('create-context.ts', 'handle-request.ts')
     const core = all.filter(({ from }) => files.includes(from))
-    // In bundles, the content of this file's data is included.
-    const bundled = core.filter(({ from }) => from !== 'kit/core/api/schemas/schema-texts.ts')
+    // In bundles, the finished schemas take the place of these two files.
+    const bundled = core.filter(
+      ({ from }) => !/^kit\/core\/api\/schemas\/(schema-texts|read-descriptions)\.ts$/.test(from),
+    )
     const wrong = bundled.filter(({ to, names, isType }) => !isType && needsMachine(to, names))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(core.length).toBeGreaterThan(300)

@@ -37,6 +37,7 @@ const RESPONSIBLE: readonly (readonly [types: RegExp, paths: readonly string[]])
   [/^autoscaling/, controllers('autoscaler')],
   [/^policy/, [...controllers('disruption'), ...apiServer('subresources/eviction', 'counting')]],
   [/^rbac/, [...apiServer('auth'), ...controllers('cluster-roles')]],
+  [/ClusterTrustBundleSpec|PodCertificateRequest/, [`${KUBELET}/volumes`]],
   [/^certificates/, controllers('certificates')],
   [/^coordination/, controllers('leader-election')],
   [/^admissionregistration/, apiServer('extensions/dynamic-admission', 'admission/webhooks')],

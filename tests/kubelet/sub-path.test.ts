@@ -6,8 +6,9 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'
 import { usedBytes } from '#kubelet/given/volumes/empty-dir.ts'
+import { openInside } from '#kubelet/given/volumes/open-inside.ts'
 import { deleteFolder, runHere, unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
-import { holdSubPaths, openInside } from '#kubelet/given/volumes/sub-path.ts'
+import { holdSubPaths } from '#kubelet/given/volumes/sub-path.ts'
 
 let host: string
 let volume: string

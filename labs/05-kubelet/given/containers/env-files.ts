@@ -5,7 +5,7 @@
  * Source: KEP-3721; kubernetes `pkg/kubelet/util/env/env_util.go`.
  */
 import { readFile } from 'node:fs/promises'
-import { openInside, pathOf } from '../volumes/sub-path.ts'
+import { openInside, pathOf } from '../volumes/open-inside.ts'
 import { ContainerConfigError } from './config-error.ts'
 
 const MAX_BYTES = 1024 * 1024
