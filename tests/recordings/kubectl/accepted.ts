@@ -16,12 +16,6 @@ export interface AcceptedDifference {
 
 export const ACCEPTED: readonly AcceptedDifference[] = [
   {
-    command: /^kubectl explain pod\.spec\.containers$/,
-    text: /^- {5,6}\S/,
-    most: 14,
-    reason: 'Descriptions lack the meaning of each word of an enumeration.',
-  },
-  {
     command: /readyz/,
     text: /^\+ \[\+\](etcd|etcd-readiness) ok$|^- \[\+\](autoregister-completion|poststarthook\/\S+|storage-object-count-tracker-hook) ok$/,
     reason: 'The checks for readiness have other names.',
@@ -36,10 +30,6 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
     reason: 'The metrics API is built in, and has data after the first request to the kubelets.',
   },
   {
-    text: /^- .*(namespace\/openshift-kube-apiserver|openshift-service-ca\.crt|service-ca-cert-publisher|system:openshift:public-info-viewer|\[\/\.well-known(\/\*)?\]) */i,
-    reason: 'The recorded cluster’s distribution brings objects of its own.',
-  },
-  {
     text: /^\+ brain-and-muscle:(all|cloud)-controllers {2}/,
     reason: 'Controllers run with one identity, and the cloud’s are a program of their own: their roles are there.',
   },
@@ -47,10 +37,6 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
     text: /^\+ brain-and-muscle:(endpoint-names|network-policies) {2}/,
     reason:
       'The name server reads EndpointSlices, and kube-proxy enforces NetworkPolicies: upstream has no role for them.',
-  },
-  {
-    text: /^- kube-system {2}serviceaccount\/([a-z-]+-(controller|binder|collector|publisher|cleaner)|horizontal-pod-autoscaler) {2}0 {2}<age>$/,
-    reason: 'Controllers run with one identity, not with an account each.',
   },
   {
     text: /^\+ (endpoints\/kubernetes {2}127\.0\.0\.1:\d+|endpointslice\.discovery\.k8s\.io\/kubernetes {2}IPv4 {2}\d+ {2}127\.0\.0\.1) {2}<age>$/,
@@ -62,24 +48,13 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
     reason: 'The scheduler decides which pods are on a node.',
   },
   {
-    text: /^- <age> {2}Warning {2}FailedToCreateEndpoint {2}endpoints\/ssa {2}/i,
-    reason: 'Two controllers of the recorded cluster had a conflict.',
+    text: /^\+ kube-system {2}configmap\/extension-apiserver-authentication {2}/,
+    reason: 'The recorded API server took no client certificates, so it had no authority to publish.',
   },
   {
-    command: /^kubectl wait/,
-    text: /^\+ (deployment\.apps\/web|pod\/(web|ssa)-<hash>-<suffix>) condition met$/,
-    reason: 'The recorder delayed the beginning of watches without events, so kubectl waited until its timeout.',
-  },
-  {
-    command: /^kubectl debug/,
-    text: /^\+ .*: dial tcp 192\.0\.2\.2:\d+: connect: connection refused$/,
-    reason: 'kubectl cannot attach to a hollow container. The recorded command was stopped before it tried.',
-  },
-  {
-    command: /^kubectl logs/,
-    text: /^[+-] Error from server: Get "https:\/\/(192\.0\.2\.2|hollow-\d):\d+\/containerLogs\/\S+": dial tcp/,
-    reason:
-      'Our API server connects to the address of a node, and the recorded one to its host name. Both fail for hollow nodes.',
+    command: /^kubectl auth whoami/,
+    text: /^\+ UID {2}1$|^- UID {2}admin$/,
+    reason: 'The two servers have other files of tokens.',
   },
 ]
 

@@ -12,7 +12,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import { type Machine, newNode, nodeConditions, renewedLease } from '#kubelet/node-status.ts'
 
-const NODE_ADDRESS = '192.0.2.2'
+const NODE_ADDRESS = '127.0.0.1'
 const POD_ADDRESS = '192.168.192.168'
 const FIRST_KUBELET_PORT = 20251
 const HEARTBEAT_MS = 10_000

@@ -15,7 +15,9 @@ const FILE = 'kubectl-transcripts.jsonl'
 
 export async function recordKubectl(programs: string): Promise<void> {
   const administrator = { name: 'admin', token: 'admin', groups: ['system:masters'] }
-  await using real = await startRealApiServer(programs, [], [administrator])
+  // Otherwise, the server would ask this machine's name server for the names of the nodes.
+  const byAddress = '--kubelet-preferred-address-types=InternalIP'
+  await using real = await startRealApiServer(programs, [byAddress], [administrator])
   using stack = new DisposableStack()
   const { client, folder } = real
   const flags = [`--kubeconfig=${real.kubeconfig}`, '--leader-elect=false', '--secure-port=0']

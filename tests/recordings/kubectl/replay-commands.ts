@@ -85,6 +85,7 @@ export async function give(
 ): Promise<Transcript> {
   const { command, stdin, exit } = theirs
   const wanted = normalise(theirs.stdout)
+  let isStopped = false
   const { code, stdout, stderr } = await kubectl(command.replace(/^kubectl /, ''), {
     stdin: stdin ?? '',
     // An editor that changes nothing.
@@ -93,12 +94,14 @@ export async function give(
     async enough(text) {
       const isAll = exit === 'timeout' && wanted !== '' && normalise(text) === wanted
       if (isAll) await sleep(LINGER_MS)
+      isStopped ||= isAll
       return isAll
     },
   })
   // `rollout status` was recorded during the rollout.
   if (!next?.command.startsWith('kubectl rollout status')) await cluster.quiet()
-  return { command, exit: code ?? 'timeout', stdout: withoutExplanations(command, stdout), stderr }
+  const hasEnded = code === 0 || (code !== null && !isStopped)
+  return { command, exit: hasEnded ? code : 'timeout', stdout: withoutExplanations(command, stdout), stderr }
 }
 
 /** `kubectl explain` indents descriptions with four spaces. They are upstream's text, so only the fields are kept. */
