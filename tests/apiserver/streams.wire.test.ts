@@ -204,7 +204,7 @@ describeWith(['kubectl'], 'kubectl', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining('container nosuch is not valid for pod all')])
   })
 
-  it('needs the right to get for WebSockets, and to create for SPDY', async () => {
+  it('needs the right to create, also for a WebSocket', async () => {
     const rules = (verb: string) => ({
       metadata: { name: `exec-${verb}`, namespace: 'default' },
       rules: [
@@ -220,18 +220,18 @@ describeWith(['kubectl'], 'kubectl', () => {
         subjects: [{ kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name: verb }],
         roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: `exec-${verb}` },
       })
-      const { kubeconfig } = await server.kubectlAs(verb)
+      const kubectl = await server.kubectlAs(verb)
       const run = async (environment: object) => {
-        const { child } = startKubectl(execArgs('all', 'true', environment), environment, kubeconfig)
+        const { child } = startKubectl(execArgs('all', 'true', environment), environment, kubectl.kubeconfig)
         child.stdin.end()
         const [code] = await inTime(once(child, 'close'), 'the end of the process')
         return code
       }
+      await expect.poll(async () => (await kubectl(`auth can-i ${verb} pods --subresource=exec`)).code).toBe(0)
       // kubectl tries SPDY after a WebSocket that was refused.
-      await expect.poll(() => run(verb === 'get' ? {} : SPDY_CLIENT)).toBe(0)
       allowed[verb] = [await run({}), await run(SPDY_CLIENT)]
     }
-    expect(allowed).toEqual({ get: [0, 1], create: [0, 0] })
+    expect(allowed).toEqual({ get: [1, 1], create: [0, 0] })
   })
 
   it.each(combinations.slice(0, 4))(
