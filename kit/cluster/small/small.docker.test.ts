@@ -60,7 +60,7 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
   it('shows the versions of the kubelet, the system and the runtime', async () => {
     await eventually(async () => {
       const nodes = await kubectl('get', 'nodes', '-o', 'wide')
-      expect(nodes).toMatch(/node-1 .* v1\.32\.0 .* docker:\/\/\d/)
+      expect(nodes).toMatch(/node-1 .* v1\.37\.0 .* docker:\/\/\d/)
       expect(nodes).not.toContain('<unknown>')
     }, WITHIN_MS)
   })

@@ -13,8 +13,8 @@ import { deployment } from '../testing/manifests.ts'
 
 describeKubectl('discovery', ({ output, failure, run, server }) => {
   it('version, cluster-info', async () => {
-    expect(await output('version')).toMatch(/Server Version: v1\.32\.\d+\+brain-and-muscle\n$/)
-    expect(JSON.parse(await output('version -o json'))).toMatchObject({ serverVersion: { major: '1', minor: '32' } })
+    expect(await output('version')).toMatch(/Server Version: v1\.37\.\d+\+brain-and-muscle\n$/)
+    expect(JSON.parse(await output('version -o json'))).toMatchObject({ serverVersion: { major: '1', minor: '37' } })
     expect(await output('cluster-info')).toMatch(
       /^Kubernetes control plane is running at https:\/\/127\.0\.0\.1:\d+\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'\.\n$/,
     )

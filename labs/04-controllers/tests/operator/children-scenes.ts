@@ -118,7 +118,7 @@ export function childrenScenes(start: StartOperator): Scene[] {
     {
       title: 'goes on with the others when a Website cannot be built',
       scenario:
-        'The Website "1st" has a name that no Service may have. For "blog", a ConfigMap with this name exists, and ' +
+        'The Website "my.site" has a name that no Service may have. For "blog", a ConfigMap with this name exists, and ' +
         'belongs to a user. "shop" is fine.',
       rule:
         'A failure with one Website never stops the others. An operator changes only objects that its Website ' +
@@ -134,13 +134,13 @@ export function childrenScenes(start: StartOperator): Scene[] {
             ? undefined
             : `The operator has changed the ConfigMap ${BLOG}, which no Website owns.`,
         )
-        for (const key of ['default/1st', BLOG, SHOP]) await world.create(key, 'open')
+        for (const key of ['default/my.site', BLOG, SHOP]) await world.create(key, 'open')
         await world.expect(hasChildren, SHOP)
         endCheck()
         await world.delete(BLOG, resources.configMaps)
         await world.expect(hasChildren, BLOG)
-        await world.delete('default/1st')
-        await world.expect(isGone, 'default/1st')
+        await world.delete('default/my.site')
+        await world.expect(isGone, 'default/my.site')
       },
     },
     {

@@ -129,7 +129,7 @@ export function finalizerScenes(start: StartOperator): Scene[] {
     {
       title: 'deletes the record of a Website that cannot be built',
       scenario:
-        'The Website "1st" has a name that no Service may have, so it gets no record from the operator. Somebody else ' +
+        'The Website "my.site" has a name that no Service may have, so it gets no record from the operator. Somebody else ' +
         'has created one for its host. Then the Website is deleted.',
       rule:
         'No record outlives its Website, whoever has created the record. So a Website needs the finalizer even if ' +
@@ -137,7 +137,7 @@ export function finalizerScenes(start: StartOperator): Scene[] {
       source: FINALIZERS,
       async play(judge) {
         const world = await startWorld(judge, start)
-        const key = 'default/1st'
+        const key = 'default/my.site'
         const host = hostOf({ metadata: splitKey(key) })
         judge.note(`somebody adds a DNS record for ${host}`)
         world.dns.add(host, '192.0.2.1')
