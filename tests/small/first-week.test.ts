@@ -283,7 +283,7 @@ describe('a mistake in a manifest', () => {
     expect(await type('kubectl set image deployment/shop shop=')).not.toContain('image updated')
     expect(await apply(MANIFEST)).toBe('deployment.apps/shop configured\nservice/shop unchanged\n')
     expect(await type('kubectl delete deployment shop; sleep 5; kubectl get all')).toMatch(
-      /deleted\nNAME.*\nservice\/shop .*\n$/,
+      /deleted from default namespace\nNAME.*\nservice\/shop .*\n$/,
     )
   })
 })

@@ -134,7 +134,7 @@ function pathOf(details: Details): Explanation['path'] {
   return [
     {
       command: `kubectl describe deployment ${front}`,
-      shows: `#failure=${failureThreshold}`,
+      shows: `failureThreshold=${failureThreshold}`,
       meaning: `Once the container has started, only ${failureThreshold} failures in a row may restart it.`,
     },
     {
