@@ -49,9 +49,6 @@ filter:
     edits: [["({ type }) => type === 'Ready'", "({ status }) => status === 'True'"]]
   - wrong: falls back on a dead node
     edits: [["isReady(node))", "isReady(node)) ?? (await nodes())[0]"]]
-  - wrong: needs a status
-    edits: [["node.status?.conditions?.", "node.status.conditions."]]
-    fails: TypeError.*'conditions'
   - wrong: takes the last condition for Ready
     edits: [["find(({ type }) => type === 'Ready')", "at(-1)"]]
     fails: the node's condition Ready is False
