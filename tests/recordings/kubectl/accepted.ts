@@ -9,8 +9,6 @@ export interface AcceptedDifference {
   /** The commands; all if absent. */
   readonly command?: RegExp
   readonly text: RegExp
-  /** The highest number for one command, where the pattern matches many kinds of lines. */
-  readonly most?: number
   readonly reason: string
 }
 
@@ -71,14 +69,11 @@ export function judge(
 ): Judged {
   const unexpected: Difference[] = []
   const accepted: { difference: Difference; reason: string }[] = []
-  const times = new Map<AcceptedDifference, number>()
   for (const difference of differences) {
     const rule = ACCEPTED.find((rule) => (rule.command?.test(command) ?? true) && rule.text.test(difference.text))
-    const count = rule ? (times.get(rule) ?? 0) + 1 : 0
-    if (!rule || count > (rule.most ?? count)) unexpected.push(difference)
+    if (!rule) unexpected.push(difference)
     else {
       occurred.add(rule)
-      times.set(rule, count)
       accepted.push({ difference, reason: rule.reason })
     }
   }

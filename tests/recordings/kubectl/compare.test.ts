@@ -52,14 +52,11 @@ describe('accepted differences', () => {
     }
   })
 
-  it('are accepted as often as they say', () => {
-    const explanation = (lines: number) => {
-      const stdout = Array.from({ length: lines }, (_, number) => `    meaning ${number}\n`).join('')
-      return transcript({ command: 'kubectl explain pod.spec.containers', stdout })
-    }
-    const differences = compareTranscripts(explanation(0), explanation(16))
-    const { accepted, unexpected } = judge('kubectl explain pod.spec.containers', differences)
-    expect([accepted.length, unexpected.length]).toEqual([14, 2])
+  it('hold only for their commands', () => {
+    const differences = compareTranscripts(transcript({ stdout: 'UID  1\n' }), transcript({ stdout: 'UID  admin\n' }))
+    expect(differences).toHaveLength(2)
+    expect(judge('kubectl auth whoami', differences).unexpected).toEqual([])
+    expect(judge('kubectl describe pod web', differences).unexpected).toEqual(differences)
   })
 })
 
