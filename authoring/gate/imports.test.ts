@@ -48,8 +48,9 @@ const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
   engine: [],
   terminal: ['engine'],
   rules: ['engine'],
-  workloads: ['engine', 'rules'],
-  judge: ['engine', 'rules'],
+  faults: [],
+  workloads: ['engine', 'rules', 'faults'],
+  judge: ['engine', 'rules', 'faults'],
 }
 
 /** The folders of two areas, from the bottom up. A folder imports only those in the rows before its own. */

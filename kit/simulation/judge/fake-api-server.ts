@@ -40,6 +40,7 @@ export interface JudgedCall extends ApiCall {
   /** Counts the requests of a scene, from 0. */
   readonly number: number
   readonly caller: Caller
+  readonly sentMs: number
 }
 
 /** What RBAC allows a component in a cluster. */
@@ -115,9 +116,10 @@ export class FakeApiServer implements ApiServer {
   readonly writes: SentWrite[] = []
   /** The write that is being served right now. A problem that is reported meanwhile belongs to it. */
   presentWrite: SentWrite | undefined
+  /** When the component has sent that write. A late write is judged by what its sender could know then. */
+  presentWriteSentMs = 0
   observer: ServerObserver | undefined
-  /** For each open watch, how to send it a BOOKMARK. */
-  readonly #bookmarkSenders = new Set<() => void>()
+  readonly #watches = new Set<{ sendBookmark(): void; catchUp(): void }>()
   readonly #store: ValidatingStore
   readonly #judge: Judge
 
@@ -128,7 +130,13 @@ export class FakeApiServer implements ApiServer {
   }
 
   sendBookmarks(): void {
-    for (const send of this.#bookmarkSenders) send()
+    for (const watch of this.#watches) watch.sendBookmark()
+  }
+
+  /** Ends all lags, and sends the events that are late at once. */
+  catchUp(): void {
+    this.watchLagMs.clear()
+    for (const watch of this.#watches) watch.catchUp()
   }
 
   async serve(sent: ApiCall): Promise<Answer> {
@@ -139,6 +147,7 @@ export class FakeApiServer implements ApiServer {
     if (isWrite) {
       this.writes.push(write)
       this.presentWrite = write
+      this.presentWriteSentMs = call.sentMs
     }
     try {
       const request = describeCall(call)
@@ -231,16 +240,20 @@ export class FakeApiServer implements ApiServer {
       this.observer?.sendsEvent(call, event)
       // Each timer takes the oldest event, so the order stays when the lag ends.
       underWay.push(event)
-      this.process.plan(this.watchLagMs.get(resource) ?? 0, undefined, () => channel.push(underWay.shift()!))
+      this.process.plan(this.watchLagMs.get(resource) ?? 0, undefined, () => deliver(1))
+    }
+    const deliver = (count: number) => {
+      for (const event of underWay.splice(0, count)) channel.push(event)
     }
     const sendBookmark = () => {
       const metadata = { resourceVersion: String(this.#store.revision) }
       send('BOOKMARK', { apiVersion: apiVersionOf(resource), kind: resource.kind, metadata })
     }
     const unsubscribe = follow(this.#store, parseTarget(call.path), query, send)
-    this.#bookmarkSenders.add(sendBookmark)
+    const watch = { sendBookmark, catchUp: () => deliver(underWay.length) }
+    this.#watches.add(watch)
     const stop = () => {
-      this.#bookmarkSenders.delete(sendBookmark)
+      this.#watches.delete(watch)
       unsubscribe?.()
       channel.end()
     }

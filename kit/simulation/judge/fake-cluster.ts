@@ -20,7 +20,7 @@ import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 import { describeChange } from './describe-change.ts'
 import { describeDroppedFields, describeLastWrite, describeObjects } from './describe-moment.ts'
 import { asSentWrite, FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
-import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
+import { FakeConnection, isWrite, type MishapOf, type Refusal } from './fake-connection.ts'
 import { about, type FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import { lastWriteAbout } from './last-write.ts'
@@ -78,7 +78,7 @@ export class FakeCluster implements SimulatedTime {
       random: seededRandom(judge.seed, 'network'),
       server: () => (this.#isReachable ? this.server : undefined),
     })
-    this.#connection = new FakeConnection(judge, this.#link, () => this.countCall())
+    this.#connection = new FakeConnection(judge, this.#link, process, () => this.countCall())
     this.server.observer = this.#connection
     this.#store.subscribe((entry) => this.#record(entry))
     judge.follow(this)
@@ -96,6 +96,10 @@ export class FakeCluster implements SimulatedTime {
   /** What the learner's component has been told by the API server. */
   get told(): ToldObjects {
     return this.#connection.told
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined
   }
 
   get openWatches(): number {
@@ -207,9 +211,14 @@ export class FakeCluster implements SimulatedTime {
     this.#store.delete(storeName(resource), namespace, name, options)
   }
 
-  /** The listener sees the store as it is after the change. */
-  onChange<T>(resource: Resource, listener: (change: Change<T>) => void): void {
-    this.#store.subscribe(({ resource: changed, type, object, previous }) => {
+  /** The listener is called when the component sends a request, which may arrive much later, or never. */
+  onSend(listener: FakeConnection['onSend']): void {
+    this.#connection.onSend = listener
+  }
+
+  /** The listener sees the store as it is after the change. Returns a function that removes it. */
+  onChange<T>(resource: Resource, listener: (change: Change<T>) => void): () => void {
+    return this.#store.subscribe(({ resource: changed, type, object, previous }) => {
       if (changed !== storeName(resource)) return
       const after = type === 'DELETED' ? undefined : object
       listener({ isYours: this.#store.isServing, before: previous, after } as Change<T>)
@@ -223,7 +232,22 @@ export class FakeCluster implements SimulatedTime {
 
   /** Loses the next request that matches, or only its answer. */
   lose(part: 'request' | 'answer', matches: (request: SeenRequest) => boolean): void {
-    this.#connection.losses.add({ part, matches })
+    const end = this.addMishaps((request) => {
+      if (request.verb === 'watch' || !matches(request)) return undefined
+      end()
+      return { type: `lost ${part}` }
+    })
+  }
+
+  /** Requests go wrong as `mishapOf` says, until the returned function is called. */
+  addMishaps(mishapOf: MishapOf): () => void {
+    this.#connection.mishaps.add(mishapOf)
+    return () => this.#connection.mishaps.delete(mishapOf)
+  }
+
+  /** Each message takes up to so much longer. */
+  slowDown(delayMs: number): void {
+    this.#link.faults = { delayMs }
   }
 
   /** Random faults of all requests, until the next call. */

@@ -17,10 +17,20 @@ import type { Judge } from './judge.ts'
 import { SERVER, type SentMessage, YOU } from './messages.ts'
 import { ToldObjects } from './told-objects.ts'
 
-export interface Loss {
-  readonly part: 'request' | 'answer'
-  readonly matches: (request: SeenRequest) => boolean
+/** What goes wrong with one request. After all but a 500, the component cannot know whether a write has happened. */
+export interface Mishap {
+  readonly type:
+    | 'lost request'
+    | 'lost answer'
+    | 'late request'
+    | 'refused with 500'
+    | 'unstored with 504'
+    | 'stored with 504'
+  /** For a late request: how long after its sending it reaches the API server. */
+  readonly lateMs?: number
 }
+
+export type MishapOf = (request: SeenRequest) => Mishap | undefined
 
 /** A write that the API server has refused. */
 export interface Refusal {
@@ -38,14 +48,18 @@ export class FakeConnection {
   /** The same requests, as they were sent. */
   readonly calls: ApiCall[] = []
   readonly told = new ToldObjects()
-  /** Each of them happens once. */
-  readonly losses = new Set<Loss>()
+  /** The first one that has a mishap for a request counts. */
+  readonly mishaps = new Set<MishapOf>()
+  /** Is called when the component sends a request. */
+  onSend: (request: SeenRequest, call: ApiCall) => void = () => {}
   /** The numbers of their requests. */
   readonly openWatches = new Set<number>()
   /** Of the last write that was answered. */
   refusal: Refusal | undefined
   readonly #judge: Judge
   readonly #link: Link
+  /** It carries late requests, which outlive a crash of their sender. */
+  readonly #network: Process
   readonly #onCall: () => void
   /**
    * By the number of a request: its messages that are on their way. For a watch, these are its events, the oldest
@@ -55,7 +69,8 @@ export class FakeConnection {
   /** The numbers of the watches that end with an error. */
   readonly #cutWatches = new Set<number>()
 
-  constructor(judge: Judge, link: Link, onCall: () => void) {
+  constructor(judge: Judge, link: Link, network: Process, onCall: () => void) {
+    this.#network = network
     this.#judge = judge
     this.#link = link
     this.#onCall = onCall
@@ -93,28 +108,28 @@ export class FakeConnection {
 
   #see(sent: ApiCall): JudgedCall {
     this.#onCall()
-    const call = { ...sent, number: this.requests.length, caller: this.#judge.caller() }
+    const call = { ...sent, number: this.requests.length, caller: this.#judge.caller(), sentMs: this.#judge.nowMs }
     this.calls.push(call)
-    this.requests.push(describeCall(call))
+    const request = describeCall(call)
+    this.requests.push(request)
+    this.onSend(request, call)
     return call
   }
 
   async #call<T>(process: Process, call: JudgedCall): Promise<T> {
     const request = this.requests[call.number]!
     const { messages } = this.#judge
-    const loss = [...this.losses].find(({ matches }) => matches(request))
-    if (loss) this.losses.delete(loss)
+    const mishap = this.#mishapOf(request)
     const text = describeRequest(request, call.body)
     if (isWrite(request)) this.#underWay.set(call.number, [messages.send(YOU, SERVER, text)])
+    if (mishap?.type === 'late request') this.#sendLate(call, mishap.lateMs ?? 0)
 
-    const sending = loss?.part === 'request' ? Promise.resolve(undefined) : this.#link.send(process, call)
+    const arrives = !mishap || mishap.type === 'lost answer' || mishap.type === 'stored with 504'
+    const sending = arrives ? this.#link.send(process, call) : Promise.resolve(undefined)
     const answer = await sending.finally(() => this.#loseMessagesOf(call.number))
-    if (loss || answer?.kind !== 'object') {
-      if (loss?.part === 'answer') messages.send(SERVER, YOU, `answer to "${text}"`).lose()
-      const lost = loss?.part === 'request' ? 'your request' : 'the answer to your request'
-      this.#judge.note(`${lost} to ${sentenceOf(request)} is lost`)
-      await process.sleep(LOST_AFTER_MS)
-      throw new ConnectionError(`${call.method} ${call.path}: no answer`)
+    if (mishap || answer?.kind !== 'object') {
+      if (mishap?.type === 'lost answer') messages.send(SERVER, YOU, `answer to "${text}"`).lose()
+      return this.#fail(process, call, mishap?.type ?? 'lost answer')
     }
     const error = answer.code >= 400 ? StatusError.from(answer.object as unknown as Status) : undefined
     if (isWrite(request)) this.refusal = error && { request: text, reason: error.reason }
@@ -131,8 +146,46 @@ export class FakeConnection {
     return copy(answer.object) as T
   }
 
+  #mishapOf(request: SeenRequest): Mishap | undefined {
+    for (const mishapOf of this.mishaps) {
+      const mishap = mishapOf(request)
+      if (mishap) return mishap
+    }
+    return undefined
+  }
+
+  #sendLate(call: JudgedCall, lateMs: number): void {
+    const messages = this.#underWay.get(call.number) ?? []
+    this.#underWay.delete(call.number)
+    const sent = copy(call)
+    this.#network.plan(lateMs, undefined, () => {
+      for (const message of messages) message.deliver()
+      // Nobody waits for the answer any more.
+      this.#link.send(this.#network, sent).catch(() => {})
+    })
+  }
+
+  async #fail(process: Process, call: JudgedCall, type: Mishap['type']): Promise<never> {
+    const request = `your request to ${sentenceOf(this.requests[call.number]!)}`
+    const notes = {
+      'lost request': `${request} is lost`,
+      'lost answer': `the answer to ${request} is lost`,
+      'late request': `${request} is held up on its way`,
+      'refused with 500': `${request} fails with the code 500`,
+      'unstored with 504': `${request} fails with the code 504`,
+      'stored with 504': `${request} has arrived, but fails with the code 504`,
+    }
+    this.#judge.note(notes[type])
+    await process.sleep(LOST_AFTER_MS)
+    if (type === 'refused with 500') throw new StatusError(500, 'InternalError', 'the API server has failed')
+    if (type.endsWith('504')) throw new StatusError(504, 'Timeout', 'the store has not answered in time')
+    throw new ConnectionError(`${call.method} ${call.path}: no answer`)
+  }
+
   async *#watch(process: Process, call: JudgedCall, signal: AbortSignal): AsyncIterable<WatchStreamEvent> {
     const resource = this.requests[call.number]!.resource as Resource
+    const mishap = this.#mishapOf(this.requests[call.number]!)
+    if (mishap) return await this.#fail(process, call, mishap.type)
     const events: SentMessage[] = []
     this.#underWay.set(call.number, events)
     this.openWatches.add(call.number)

@@ -6,6 +6,7 @@
 import { describeError, type Log } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { createRandom } from '#simulators/random.ts'
+import { type PlayedStep, tellStory } from '../faults/story.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { withUnhandledRejections } from '../unhandled-rejections.ts'
@@ -44,6 +45,12 @@ const isBug = (error: unknown) => error instanceof Error && /^(Type|Range|Refere
 
 export class Judge {
   readonly seed: number
+  /** Counts the seeds of a test. */
+  readonly round: number
+  /** In a random stage: the numbers of the planned steps to play. Without it, all are played. */
+  readonly onlySteps: readonly number[] | undefined
+  /** In a random stage: the faults and changes so far. */
+  readonly playedSteps: PlayedStep[] = []
   /** For the learner's code. It writes into the timeline. */
   readonly log: Log
   readonly timeline = new Timeline()
@@ -67,8 +74,10 @@ export class Judge {
   #actingFor: Caller
   #thrown: unknown
 
-  constructor(seed: number) {
+  constructor(seed: number, round = seed, onlySteps?: readonly number[]) {
     this.seed = seed
+    this.round = round
+    this.onlySteps = onlySteps
     const write = (message: string, cause?: unknown) => {
       if (isBug(cause)) this.#thrown ??= cause
       const text = cause === undefined ? message : `${message}: ${describeError(cause)}`
@@ -78,8 +87,18 @@ export class Judge {
   }
 
   /** In a graded run, the seed of a test stands for other numbers. */
-  static ofSeed(seed: number): Judge {
-    return new Judge(createRandom(seed).below(2 ** 31))
+  static ofSeed(seed: number, salt?: number): Judge {
+    return new Judge(createRandom(seed, salt).below(2 ** 31), seed)
+  }
+
+  /** In a random stage, it does so only with `npm run lab 3.13 -- --seeds 5`. */
+  static ofPlannedSeed(seed: number): Judge {
+    return Judge.ofSeed(seed, Number(process.env.PLAN_SEED ?? 0))
+  }
+
+  /** A judge for the same run, with only these of its planned steps. */
+  replayOf(steps: readonly number[]): Judge {
+    return new Judge(this.seed, this.round, steps)
   }
 
   get nowMs(): number {
@@ -167,8 +186,12 @@ export class Judge {
     this.activity.writes.clear()
     if (await this.runUntil(() => check() === undefined, withinMs)) return
     const finding = inFull(check() ?? 'It has taken too long.')
-    const message = `After ${withinMs / 1000} seconds: ${finding.message}`
-    this.#keep({ ...finding, message, atMs: this.nowMs, caller: undefined, missingSinceMs })
+    this.failAsLate({ ...finding, message: `After ${withinMs / 1000} seconds: ${finding.message}` }, missingSinceMs)
+  }
+
+  /** Fails the scene because something has been missing since this time. */
+  failAsLate(finding: FullFinding, missingSinceMs: number): never {
+    this.#keep({ ...finding, atMs: this.nowMs, caller: undefined, missingSinceMs })
     throw this.#failure()
   }
 
@@ -245,6 +268,7 @@ export class Judge {
       message,
       ...(isSilent ? [returnedMs === undefined ? SILENT : RETURNED] : []),
       ...(thrown === undefined ? [] : [`Your code threw ${threw}`]),
+      ...(this.playedSteps.length === 0 ? [] : [['What has led to it:', ...tellStory(this.playedSteps)].join('\n')]),
       ...this.#moment,
       ...(timeline.length === 0 ? [] : [[`Timeline, until ${seconds(atMs)}:`, ...timeline].join('\n')]),
     ]

@@ -11,6 +11,8 @@ export interface Scene extends TestTexts {
   readonly title: string
   /** How often it is played, each time with other delays and names. Default: once. */
   readonly seeds?: number
+  /** It calls `playFaults`. The checker plays the same seeds as the learner, so a rare failure surprises nobody. */
+  readonly isPlanned?: boolean
   play(judge: Judge): Promise<void>
 }
 

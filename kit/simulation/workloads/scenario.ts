@@ -10,6 +10,7 @@ import { memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createRandom, type Random } from '#simulators/random.ts'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
+import { some } from '../faults/swarm.ts'
 import type { ClusterOptions } from '../parts.ts'
 import { DELIVERY_MS } from '../rules/fault-log.ts'
 import type { Violation } from '../rules/rule.ts'
@@ -148,12 +149,6 @@ function planScenario(
     (context) => wait(context.random.pick(LAST_WAITS_MS)),
   ]
   return { manifests, plan }
-}
-
-/** Picks about this share of the items, and at least one. */
-function some<T>(random: Random, items: readonly T[], share: number): T[] {
-  const certain = random.pick(items)
-  return items.filter((item) => random.chance(share) || item === certain)
 }
 
 /** Ends all faults and CronJobs, and waits until the cluster has settled. */

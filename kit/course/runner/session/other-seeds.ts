@@ -1,5 +1,5 @@
 /**
- * Runs the tests of a whole component with other seeds than the usual ones, as the checker does. Such a run gives no
+ * Runs the tests of a whole component with other seeds than the usual ones. Such a run gives no
  * points, and leaves pass notes and stored results alone.
  */
 import { pageWidth } from '#terminal/layout.ts'
@@ -12,9 +12,13 @@ import { createLabRunner, type RunEvents } from '../testing/run-labs.ts'
 import { judgeSteps } from './judge-steps.ts'
 import { tellFailure } from './tell-failure.ts'
 
-/** All tests that begin after this call mix this seed into their own: see `kit/simulators/random.ts`. */
+/**
+ * All tests that begin after this call mix this seed into their own: see `kit/simulators/random.ts`. The checker sets
+ * only `RUN_SEED`, which leaves the plans of a random stage as they are.
+ */
 export function useRunSeed(seed: number): void {
   process.env.RUN_SEED = String(seed)
+  process.env.PLAN_SEED = String(seed)
 }
 
 /** Runs all tests once for each seed, and prints the report of the first run that fails. Returns whether all have passed. */

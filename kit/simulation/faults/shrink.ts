@@ -3,9 +3,13 @@
  * last single steps. Source: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (delta
  * debugging).
  */
-import type { Run } from './scenario.ts'
 
-type Outcome = Pick<Run, 'steps' | 'violation'>
+interface Outcome {
+  /** The numbers of the steps that were played. */
+  readonly steps: readonly number[]
+  /** Two runs have broken the same rule if `rule` is the same value. */
+  readonly violation: { readonly rule: unknown } | undefined
+}
 
 /** @param play plays the same seed with these steps only */
 export async function shrink<T extends Outcome>(

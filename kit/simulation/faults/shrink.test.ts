@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Violation } from '../rules/rule.ts'
 import { shrink } from './shrink.ts'
 
-const [FIRST, OTHER] = [{ rule: { name: 'first' } }, { rule: { name: 'other' } }] as Violation[]
+const FIRST = { rule: 'first' }
+const OTHER = { rule: 'other' }
 const ALL = Array.from({ length: 60 }, (_, step) => step)
 
 it('keeps only the steps that break the same rule', async () => {

@@ -1,0 +1,153 @@
+/** The faults that a fake cluster offers to a random stage: all that can happen between a component and the API server. */
+import type { Resource } from '#kit/api/resources.ts'
+import type { Random } from '#simulators/random.ts'
+import type { SeenRequest } from './fake-api-server.ts'
+import type { FakeCluster } from './fake-cluster.ts'
+import { isWrite, type Mishap } from './fake-connection.ts'
+import type { Fault } from './random-stage.ts'
+
+export interface ApiUse {
+  /** The kinds that the component lists or watches. */
+  readonly reads: readonly Resource[]
+  /** The kinds that it writes. Without any, there are no faults of writes. */
+  readonly writes: readonly Resource[]
+  /** Cuts off the world's other clients during an outage, until the returned function is called. */
+  readonly cutOffOthers?: () => () => void
+}
+
+const MINUTE_MS = 60_000
+/** An API server gives up on a request after a minute, so no request is carried out later than that. */
+export const LATEST_REQUEST_MS = MINUTE_MS
+
+export function apiFaults(world: FakeCluster, use: ApiUse): Record<string, Fault> {
+  return { ...faultsOfReads(world, use), ...(use.writes.length > 0 && faultsOfWrites(world, use)) }
+}
+
+function faultsOfReads(world: FakeCluster, { reads, cutOffOthers }: ApiUse): Record<string, Fault> {
+  const { server } = world
+  return {
+    lag: {
+      longestMs: 5 * MINUTE_MS,
+      begin(random, lengthMs) {
+        const kinds = random.chance(0.3) ? reads : [random.pick(reads)]
+        const lagMs = random.pick([lengthMs, lengthMs / 2])
+        for (const kind of kinds) server.watchLagMs.set(kind, lagMs)
+        return {
+          text: `watch events of ${pluralsOf(kinds)} are ${lagMs / 1000} s late`,
+          end: () => server.catchUp(),
+        }
+      },
+    },
+    outage: {
+      longestMs: 10 * MINUTE_MS,
+      begin(random) {
+        const reconnect = world.disconnect()
+        const reconnectOthers = random.chance(0.7) ? cutOffOthers?.() : undefined
+        return {
+          text: reconnectOthers ? 'nobody can reach the API server' : 'your component cannot reach the API server',
+          end() {
+            reconnect()
+            reconnectOthers?.()
+          },
+        }
+      },
+    },
+    'failed reads': {
+      longestMs: 10 * MINUTE_MS,
+      begin(random) {
+        const kinds = random.chance(0.5) ? reads : [random.pick(reads)]
+        const type = random.pick(['lost request', 'refused with 500'] as const)
+        const { share, amount } = chooseShare(random)
+        const isHit = (request: SeenRequest) =>
+          !isWrite(request) && kinds.includes(request.resource!) && random.chance(share)
+        const end = world.addMishaps((request) => (isHit(request) ? { type } : undefined))
+        // Otherwise, a component with open watches would never notice.
+        if (random.chance(0.5)) world.cutWatches()
+        return { text: `${amount} reads of ${pluralsOf(kinds)} ${MISHAPS[type]}`, end }
+      },
+    },
+    'slow network': {
+      longestMs: 2 * MINUTE_MS,
+      begin(random) {
+        const delayMs = random.pick([100, 1_000])
+        world.slowDown(delayMs)
+        return { text: `each message takes up to ${delayMs} ms`, end: () => world.slowDown(0) }
+      },
+    },
+    'ended watches': {
+      begin(random) {
+        const isCut = random.chance(0.5)
+        if (isCut) world.cutWatches()
+        else world.endWatches()
+        return { text: isCut ? 'the connections of all watches break' : 'the API server ends all watches' }
+      },
+    },
+    down: {
+      longestMs: 5 * MINUTE_MS,
+      begin() {
+        if (!world.isRunning) return undefined
+        world.kill()
+        return { text: 'your component is down', end: () => world.start() }
+      },
+    },
+  }
+}
+
+function faultsOfWrites(world: FakeCluster, { writes }: ApiUse): Record<string, Fault> {
+  const chooseKinds = (random: Random) => (random.chance(0.5) ? writes : [random.pick(writes)])
+
+  const failedWrites = (...types: Mishap['type'][]): Fault => ({
+    longestMs: 10 * MINUTE_MS,
+    begin(random, lengthMs) {
+      const kinds = chooseKinds(random)
+      const type = random.pick(types)
+      const { share, amount } = chooseShare(random)
+      const endMs = world.elapsedMs + lengthMs
+      const end = world.addMishaps((request) => {
+        if (!isWrite(request) || !kinds.includes(request.resource!) || !random.chance(share)) return undefined
+        // A late request arrives before the fault ends, so that the deadlines can count from that end.
+        return { type, lateMs: random.below(Math.min(LATEST_REQUEST_MS, endMs - world.elapsedMs)) }
+      })
+      return { text: `${amount} writes of ${pluralsOf(kinds)} ${MISHAPS[type]}`, end }
+    },
+  })
+
+  return {
+    'writes that do not happen': failedWrites('lost request', 'refused with 500', 'unstored with 504'),
+    'writes that happen': failedWrites('lost answer', 'stored with 504'),
+    'late writes': { ...failedWrites('late request'), longestMs: 4 * MINUTE_MS },
+    'crashes after writes': {
+      longestMs: 2 * MINUTE_MS,
+      begin(random) {
+        const kinds = chooseKinds(random)
+        const { share, amount } = chooseShare(random)
+        const endings = kinds.map((kind) =>
+          world.onChange(kind, ({ isYours }) => isYours && random.chance(share) && world.crash()),
+        )
+        return {
+          text: `your component is killed after ${amount} writes of ${pluralsOf(kinds)}`,
+          end() {
+            for (const end of endings) end()
+          },
+        }
+      },
+    },
+  }
+}
+
+const MISHAPS: Readonly<Record<Mishap['type'], string>> = {
+  'lost request': 'are lost on their way',
+  'refused with 500': 'fail with the code 500',
+  'unstored with 504': 'fail with the code 504, and are not stored',
+  'lost answer': 'are stored, but their answers are lost',
+  'stored with 504': 'are stored, but fail with the code 504',
+  'late request': 'fail with a ConnectionError, and reach the API server up to a minute later',
+}
+
+function chooseShare(random: Random): { share: number; amount: string } {
+  return random.chance(0.5) ? { share: 1, amount: 'all' } : { share: 0.4, amount: 'some' }
+}
+
+function pluralsOf(kinds: readonly Resource[]): string {
+  return new Intl.ListFormat('en').format(kinds.map(({ plural }) => plural))
+}
