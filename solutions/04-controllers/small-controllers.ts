@@ -177,9 +177,10 @@ export async function runControllers(context: Context): Promise<void> {
    * know nothing about the node.
    */
   async function checkNodes(): Promise<void> {
-    const leases = await client.list<Lease>(resources.leases, NODE_LEASES)
     const before = heartbeats
     heartbeats = new Map()
+    // If this fails, the kubelets may be cut off, too. Then all counts begin again.
+    const leases = await client.list<Lease>(resources.leases, NODE_LEASES)
     await each(nodes(), async (node) => {
       const { name } = node.metadata
       const lease = leases.items.find(({ metadata }) => metadata.name === name)
