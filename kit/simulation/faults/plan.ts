@@ -22,6 +22,8 @@ export interface FaultKind {
 export interface ChangeKind {
   /** It may be repeated at each beat, for longer than the deadlines. */
   readonly canBeSteady?: boolean
+  /** Each seed turns it on, because the others need what it creates. */
+  readonly isAlwaysOn?: boolean
 }
 
 /** What a world offers, by name. */
@@ -69,7 +71,9 @@ export function planFaults(random: Random, offers: Offers, round: number): Plann
   const allFaults = Object.keys(offers.faults)
   const leading = allFaults[round % allFaults.length]!
   const faults = [...new Set([leading, ...some(random, allFaults, OTHER_KINDS / allFaults.length)])]
-  const planner = new Planner(random, offers, some(random, Object.keys(offers.changes), SHARE_OF_CHANGES))
+  const allChanges = Object.keys(offers.changes)
+  const needed = allChanges.filter((name) => offers.changes[name]!.isAlwaysOn)
+  const planner = new Planner(random, offers, [...needed, ...some(random, allChanges, SHARE_OF_CHANGES)])
 
   const drafts = Array.from({ length: FIRST_CHANGES }, (_, at) => planner.change(at * offers.beatMs))
   let nowMs = (FIRST_CHANGES + 1 + random.below(10)) * offers.beatMs

@@ -7,8 +7,10 @@ import { isWrite, type Mishap } from './fake-connection.ts'
 import type { Fault } from './random-stage.ts'
 
 export interface ApiUse {
-  /** The kinds that the component lists or watches. */
+  /** The kinds that the component gets, lists or watches. */
   readonly reads: readonly Resource[]
+  /** Those of them that it may watch. Default: all. */
+  readonly watches?: readonly Resource[]
   /** The kinds that it writes. Without any, there are no faults of writes. */
   readonly writes: readonly Resource[]
   /** Cuts off the world's other clients during an outage, until the returned function is called. */
@@ -20,16 +22,37 @@ const MINUTE_MS = 60_000
 export const LATEST_REQUEST_MS = MINUTE_MS
 
 export function apiFaults(world: FakeCluster, use: ApiUse): Record<string, Fault> {
-  return { ...faultsOfReads(world, use), ...(use.writes.length > 0 && faultsOfWrites(world, use)) }
+  const ofReads = Object.entries(faultsOfReads(world, use)).map(([name, fault]) => [name, blinding(world, fault)])
+  return { ...Object.fromEntries(ofReads), ...(use.writes.length > 0 && faultsOfWrites(world, use)) }
 }
 
-function faultsOfReads(world: FakeCluster, { reads, cutOffOthers }: ApiUse): Record<string, Fault> {
+/** While the fault lasts, the rules excuse a cache that learns nothing. */
+function blinding(world: FakeCluster, fault: Fault): Fault {
+  return {
+    ...fault,
+    begin(random, lengthMs) {
+      const begun = fault.begin(random, lengthMs)
+      if (!begun) return undefined
+      const endBlindness = world.sight.blind()
+      if (lengthMs === 0) endBlindness()
+      return {
+        text: begun.text,
+        end() {
+          begun.end?.()
+          endBlindness()
+        },
+      }
+    },
+  }
+}
+
+function faultsOfReads(world: FakeCluster, { reads, watches = reads, cutOffOthers }: ApiUse): Record<string, Fault> {
   const { server } = world
   return {
     lag: {
       longestMs: 5 * MINUTE_MS,
       begin(random, lengthMs) {
-        const kinds = random.chance(0.3) ? reads : [random.pick(reads)]
+        const kinds = random.chance(0.3) ? watches : [random.pick(watches)]
         const lagMs = random.pick([lengthMs, lengthMs / 2])
         for (const kind of kinds) server.watchLagMs.set(kind, lagMs)
         return {

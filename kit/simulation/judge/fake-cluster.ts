@@ -25,6 +25,7 @@ import { about, type FullFinding } from './finding.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import { lastWriteAbout } from './last-write.ts'
 import { YOU } from './messages.ts'
+import { Sight } from './sight.ts'
 import type { ToldObjects } from './told-objects.ts'
 import { ValidatingStore } from './validating-store.ts'
 
@@ -53,6 +54,7 @@ export class FakeCluster implements SimulatedTime {
   /** For the scene. Its timers outlive the learner's component. */
   readonly clock: Clock
   readonly random: Random
+  readonly sight: Sight
   readonly #connection: FakeConnection
   readonly #loop = new EventLoop()
   readonly #store: ValidatingStore
@@ -68,6 +70,7 @@ export class FakeCluster implements SimulatedTime {
     this.judge = judge
     this.clock = process.clock
     this.random = seededRandom(judge.seed, 'scene')
+    this.sight = new Sight(judge)
     this.#launch = launch
     this.#store = new ValidatingStore(this.clock, seededEntropy(judge.seed, 'names'))
     this.server = new FakeApiServer(process, this.#store, judge)
@@ -121,6 +124,7 @@ export class FakeCluster implements SimulatedTime {
     this.#stopping = new AbortController()
     const { signal } = this.#stopping
     this.#process = process
+    this.sight.noteStart()
     this.judge.record('your component starts')
     const context = { client: this.#connection.clientFor(process), clock: process.clock, log: this.judge.log, signal }
     process.plan(0, undefined, () => void this.#launch(context, process))

@@ -5,7 +5,14 @@
  * component owes must be done in time, counted from the change or from the end of the last fault that hinders it.
  */
 import { createRandom, type Random } from '#simulators/random.ts'
-import { type ChangeKind, type FaultKind, momentsOf, type Offers, planFaults } from '../faults/plan.ts'
+import {
+  type ChangeKind,
+  type FaultKind,
+  momentsOf,
+  type Offers,
+  type PlannedStep,
+  planFaults,
+} from '../faults/plan.ts'
 import { seededRandom } from '../seeded-entropy.ts'
 import { type Finding, inFull } from './finding.ts'
 import type { Judge } from './judge.ts'
@@ -40,9 +47,16 @@ export interface Debt {
   readonly withinMs: number
 }
 
+interface DebtGroup {
+  readonly despite: readonly string[]
+  debts(): Iterable<Debt>
+}
+
 export interface Stage extends Offers<Fault, Change> {
   /** Is called at each beat without a fault. */
   debts?(): Iterable<Debt>
+  /** Debts whose deadlines go on during these kinds of fault. */
+  readonly firmDebts?: DebtGroup
 }
 
 /** Returns when the last fault has ended, and all deadlines have passed. */
@@ -50,78 +64,91 @@ export async function playFaults(judge: Judge, stage: Stage): Promise<void> {
   const startMs = judge.nowMs
   const wholePlan = planFaults(seededRandom(judge.seed, 'plan'), stage, judge.round)
   const plan = wholePlan.filter(({ number }) => judge.onlySteps?.includes(number) ?? true)
-  const deadlines = new Deadlines(judge, stage)
+  const groups = [stage.debts && { despite: [], debts: stage.debts }, stage.firmDebts]
+  const allDeadlines = groups.flatMap((group) => (group ? new Deadlines(judge, group) : []))
   const endings = new Map<number, () => void>()
 
-  function begin(fault: Fault, number: number, random: Random, lengthMs: number): string | undefined {
+  async function runTo(untilMs: number): Promise<void> {
+    do {
+      const running = allDeadlines.filter(({ isRunning }) => isRunning)
+      const leftMs = untilMs - judge.nowMs
+      await judge.run(running.length > 0 ? Math.min(leftMs, stage.beatMs) : leftMs)
+      for (const deadlines of running) deadlines.check()
+    } while (judge.nowMs < untilMs)
+  }
+
+  function begin({ kind, number, lengthMs }: PlannedStep, random: Random): string | undefined {
+    const fault = stage.faults[kind]!
     const begun = fault.begin(random, lengthMs)
     if (!begun) return undefined
-    const resume = fault.hindersNothing ? undefined : deadlines.suspend()
+    const hindered = fault.hindersNothing ? [] : allDeadlines.filter((deadlines) => deadlines.isExcusedBy(kind))
+    for (const deadlines of hindered) deadlines.suspend()
+    const resume = () => {
+      for (const deadlines of hindered) deadlines.resume()
+    }
     if (lengthMs === 0) {
-      resume?.()
+      resume()
       return begun.text
     }
     judge.note(`for ${lengthMs / 1000} s: ${begun.text}`)
     endings.set(number, () => {
       judge.note(`no longer: ${begun.text}`)
       begun.end?.()
-      resume?.()
+      resume()
     })
     return begun.text
   }
 
   for (const { atMs, step, isEnd, repetition } of momentsOf(plan, stage.beatMs)) {
-    await deadlines.runTo(startMs + atMs)
+    await runTo(startMs + atMs)
     const { number, type, kind, lengthMs, seed } = step
     if (isEnd) {
       endings.get(number)?.()
       continue
     }
     const random = createRandom(seed, 0)
-    const text =
-      type === 'fault'
-        ? begin(stage.faults[kind]!, number, random, lengthMs)
-        : stage.changes[kind]!.make(random, repetition)
+    const text = type === 'fault' ? begin(step, random) : stage.changes[kind]!.make(random, repetition)
     if (text && judge.playedSteps.every((played) => played.number !== number)) {
       judge.playedSteps.push({ number, type, atMs: judge.nowMs, lengthMs, text })
     }
   }
-  await deadlines.runTo(judge.nowMs + stage.restMs + 2 * stage.beatMs)
+  await runTo(judge.nowMs + stage.restMs + 2 * stage.beatMs)
 }
 
 class Deadlines {
   readonly #judge: Judge
-  readonly #stage: Stage
+  readonly #group: DebtGroup
   /** By the key of each open debt: when its deadline has begun. */
   #sinceMs = new Map<string, number>()
   #hindrances = 0
 
-  constructor(judge: Judge, stage: Stage) {
+  constructor(judge: Judge, group: DebtGroup) {
     this.#judge = judge
-    this.#stage = stage
+    this.#group = group
   }
 
-  /** All deadlines begin again when the returned function is called. */
-  suspend(): () => void {
+  get isRunning(): boolean {
+    return this.#hindrances === 0
+  }
+
+  isExcusedBy(kindOfFault: string): boolean {
+    return !this.#group.despite.includes(kindOfFault)
+  }
+
+  /** All deadlines begin again after `resume`. */
+  suspend(): void {
     this.#hindrances++
     this.#sinceMs.clear()
-    return () => void this.#hindrances--
   }
 
-  async runTo(untilMs: number): Promise<void> {
-    const judge = this.#judge
-    do {
-      const isChecking = this.#hindrances === 0 && this.#stage.debts !== undefined
-      const leftMs = untilMs - judge.nowMs
-      await judge.run(isChecking ? Math.min(leftMs, this.#stage.beatMs) : leftMs)
-      if (isChecking) this.#check()
-    } while (judge.nowMs < untilMs)
+  resume(): void {
+    this.#hindrances--
   }
 
-  #check(): void {
+  check(): void {
     const { nowMs } = this.#judge
     const open = new Map<string, number>()
-    for (const { key, finding, withinMs } of this.#stage.debts!()) {
+    for (const { key, finding, withinMs } of this.#group.debts()) {
       const sinceMs = this.#sinceMs.get(key) ?? nowMs
       open.set(key, sinceMs)
       if (nowMs - sinceMs <= withinMs) continue
