@@ -18,6 +18,7 @@ export interface ApiUse {
 }
 
 const MINUTE_MS = 60_000
+const LAG_OF_OVERLOAD_MS = 10_000
 /** An API server gives up on a request after a minute, so no request is carried out later than that. */
 export const LATEST_REQUEST_MS = MINUTE_MS
 
@@ -135,9 +136,27 @@ function faultsOfWrites(world: FakeCluster, { writes }: ApiUse): Record<string, 
     },
   })
 
+  /** A server that cannot answer in time is often late with its events, too. Otherwise, they would end the doubt at once. */
+  const withLag = (fault: Fault): Fault =>
+    blinding(world, {
+      ...fault,
+      begin(random, lengthMs) {
+        const begun = fault.begin(random, lengthMs)!
+        if (random.chance(0.3)) return begun
+        for (const kind of writes) world.server.watchLagMs.set(kind, LAG_OF_OVERLOAD_MS)
+        return {
+          text: `${begun.text}, and their events are ${LAG_OF_OVERLOAD_MS / 1000} s late`,
+          end() {
+            begun.end?.()
+            world.server.catchUp()
+          },
+        }
+      },
+    })
+
   return {
     'writes that do not happen': failedWrites('lost request', 'refused with 500', 'unstored with 504'),
-    'writes that happen': failedWrites('lost answer', 'stored with 504'),
+    'writes that happen': withLag(failedWrites('lost answer', 'stored with 504')),
     'late writes': { ...failedWrites('late request'), longestMs: 4 * MINUTE_MS },
     'crashes after writes': {
       longestMs: 2 * MINUTE_MS,
