@@ -17,6 +17,8 @@ import { some } from './swarm.ts'
 export interface FaultKind {
   /** Without it, the fault is over at once, as a crash is. */
   readonly longestMs?: number
+  /** Default: 0. */
+  readonly shortestMs?: number
 }
 
 export interface ChangeKind {
@@ -126,11 +128,12 @@ class Planner {
   }
 
   #fault(kind: string, atMs: number): Draft {
-    const { longestMs } = this.#offers.faults[kind]!
+    const { longestMs, shortestMs = 0 } = this.#offers.faults[kind]!
     if (longestMs === undefined) return this.#draft('fault', kind, atMs, 0)
     const share = this.#random.pick(LENGTHS) * (0.6 + 0.4 * this.#random.next())
     const { beatMs } = this.#offers
-    return this.#draft('fault', kind, atMs, Math.ceil((longestMs * share) / beatMs) * beatMs)
+    const lengthMs = shortestMs + (longestMs - shortestMs) * share
+    return this.#draft('fault', kind, atMs, Math.ceil(lengthMs / beatMs) * beatMs)
   }
 
   /** Just before the fault, in quick succession at its beginning, inside it, and just after its end. */
