@@ -3,7 +3,10 @@ import { appendFileSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { writeFiles } from '#kit/system/file-tree.ts'
 import { ensurePrograms } from '#loading/programs.ts'
+import { clusterDirectory } from '../data/cluster-directory.ts'
+import { codeOfProgram } from './bundle-programs.ts'
 
 let directory: string
 beforeEach(() => {
@@ -22,6 +25,17 @@ it('bundles programs again only if they would differ', async () => {
   expect(await isNewAfter()).toBe(false)
   expect(await isNewAfter('6')).toBe(true)
   expect(await isNewAfter('6')).toBe(false)
+})
+
+it('counts the Deployment controller of step 4.20 as running only in the small cluster', () => {
+  const cluster = clusterDirectory('default', directory)
+  const file = 'labs/04-controllers/src/small-deployments.ts'
+  const code = { files: { [file]: 'hash' }, functions: [`${file}:runDeployments`] }
+  writeFiles(cluster.programs, [['small-kube-controller-manager.own.json', JSON.stringify(code)]])
+  const functionsWith = (small: number[]) =>
+    codeOfProgram(cluster, 'kube-controller-manager', { mine: '4', small, runtime: 'fake' })?.functions
+  expect(functionsWith([1, 2, 3, 4, 5, 6])).toEqual(code.functions)
+  expect(functionsWith([4])).toEqual([])
 })
 
 describe('a bundled program', () => {

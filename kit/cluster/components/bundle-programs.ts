@@ -8,7 +8,7 @@ import { LAB_OF } from '#loading/lab-of.ts'
 import type { BundledCode, OwnTexts } from '#loading/own-texts.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 import { type ClusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
-import type { SmallLabs } from '../small/small-cluster.ts'
+import { isAllSmall, type SmallLabs } from '../small/small-cluster.ts'
 import { type ComponentOptions, type Program, programsOf, sourceOf } from './components.ts'
 
 /** The options of a cluster that decide which code it runs. */
@@ -67,9 +67,11 @@ export function filesInPrograms(directory: ClusterDirectory, options: CodeOption
 }
 
 /** A program contains these files, but calls them only with certain options. */
-function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud, wholeRaft }: CodeOptions): string[] {
+function filesSwitchedOff({ runtime, proxyMode, schedulerConfig, cloud, wholeRaft, small }: CodeOptions): string[] {
   const files: string[] = []
   if (wholeRaft) files.push('labs/01-etcd-raft/src/raft/')
+  // The big cluster keeps its own Deployment controller.
+  if (!isAllSmall(small)) files.push('labs/04-controllers/src/small-deployments.ts')
   if (cloud) files.push('labs/04-controllers/src/cloud/load-balancer.ts')
   if (!schedulerConfig) files.push('labs/03-scheduler/src/own-plugin.ts')
   if (runtime !== 'docker') files.push('labs/05-kubelet/src/docker-runtime.ts')
