@@ -19,6 +19,9 @@ import { connectToMember } from '../small/store-protocol.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { endAtAnyError, parseSmallFlags } from './small-program.ts'
 
+const FULL_CLUSTER_ADVICE =
+  'For the full cluster, with your small components of labs 3 to 6, run "npm start -- --small 3,4,5,6 --mine 3,4,5,6"'
+
 export const start: StartProgram = async (argv) => {
   const flags = parseSmallFlags(argv, 'small-kube-apiserver', 'Serves the objects of the small cluster.', {
     'etcd-servers <urls>': ['members of the small etcd, separated by commas', REQUIRED],
@@ -52,7 +55,7 @@ export const start: StartProgram = async (argv) => {
   const server = await startHttpServer({
     kinds,
     log,
-    handle: forCertificateHolders(apiServerInCluster(api, clock, log)),
+    handle: forCertificateHolders(apiServerInCluster(api, clock, log, FULL_CLUSTER_ADVICE)),
     extensions: [protobuf, forwarding(kubeletTls)],
     bindAddresses: flags.bindAddress.split(','),
     port: Number(flags.securePort),

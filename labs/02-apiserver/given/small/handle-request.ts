@@ -33,11 +33,19 @@ const CODES = { BadRequest: 400, NotFound: 404, UnsupportedMediaType: 415 }
 const BINDING = { group: '', version: 'v1', kind: 'Binding' }
 const SCALE = { group: 'autoscaling', version: 'v1', kind: 'Scale' }
 
-/** @param wrap puts something around the verbs, for one request */
+/** A simulated small cluster runs in the playground. */
+export const FULL_CLUSTER_ADVICE = 'For the full cluster, choose "Size: Full" in the playground'
+const LACKS = 'the small cluster has no'
+
+/**
+ * @param advice follows each refusal of something that only the full cluster can do
+ * @param wrap puts something around the verbs, for one request
+ */
 export function createSmallHandler(
   verbs: Api,
   clock: Clock,
   log: Log,
+  advice = FULL_CLUSTER_ADVICE,
   wrap?: (api: Api, target: Target) => Api,
 ): RequestHandler {
   const isolated = isolateVerbs(verbs)
@@ -124,14 +132,16 @@ export function createSmallHandler(
     }
   }
 
-  return (request) => answer(request).catch((error: unknown) => failure(error, request, log))
+  return (request) => answer(request).catch((error: unknown) => failure(withAdvice(error, advice), request, log))
 }
 
-/** The reader may be in the playground or in a terminal. The advice is true in both. */
-export const FULL_CLUSTER_ADVICE = 'For the full cluster, choose "Size: Full" in the playground, or run "npm start"'
-
 function notSupported(what: string, reason: keyof typeof CODES = 'BadRequest'): StatusError {
-  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}. ${FULL_CLUSTER_ADVICE}`)
+  return new StatusError(CODES[reason], reason, `${LACKS} ${what}.`)
+}
+
+function withAdvice(error: unknown, advice: string): unknown {
+  if (!(error instanceof StatusError && error.message.startsWith(LACKS))) return error
+  return new StatusError(error.code, error.reason, `${error.message} ${advice}`)
 }
 
 function notServed(group: string, plural: string): StatusError {

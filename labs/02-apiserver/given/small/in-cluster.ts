@@ -7,6 +7,7 @@ import { createSmallHandler } from './handle-request.ts'
 import { withPodLogs } from './pod-logs.ts'
 import { withValidation } from './with-validation.ts'
 
-export function apiServerInCluster(api: Api, clock: Clock, log: Log): RequestHandler {
-  return withPodLogs(createSmallHandler(api, clock, log, withValidation), log)
+/** @param advice says how to get the full cluster. Default: in the playground */
+export function apiServerInCluster(api: Api, clock: Clock, log: Log, advice?: string): RequestHandler {
+  return withPodLogs(createSmallHandler(api, clock, log, advice, withValidation), log)
 }
