@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
+import { resolve } from 'node:path'
 import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import type { RuntimeService } from '#kit/contracts/cri.ts'
@@ -10,6 +11,7 @@ import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { readMachine } from '#kubelet/given/node/machine.ts'
 import { MAX_PODS } from '#kubelet/given/node/node-resources.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
+import { withClusterDns } from '#kubelet/given/small/cluster-dns.ts'
 import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
@@ -30,6 +32,9 @@ export const start: StartProgram = async (argv) => {
       'among the big components: hold back each pod with a field that it would ignore',
       'false',
     ],
+    'cluster-dns <ip>': 'DNS server for pods. It needs --with-big and --root-dir, because the small cluster has none',
+    'cluster-domain <name>': ['DNS domain of the cluster', 'cluster.local'],
+    'root-dir <path>': "folder for the pods' resolv.conf",
     'cluster-name <name>': ['label of the containers and networks of this cluster', 'default'],
     'network <name>': ["the cluster's Docker network", 'bm-default'],
     'address <ip>': ['address on which to serve the logs of pods', '127.0.0.1'],
@@ -76,6 +81,12 @@ export const start: StartProgram = async (argv) => {
       architecture,
     }
   }
+  const isAmongBig = flags.withBig === 'true'
+  const withDns = <T extends RuntimeService>(cri: T): T => {
+    const { clusterDns: address, clusterDomain: domain, rootDir } = flags
+    if (!isAmongBig || isFake || !address || !rootDir) return cri
+    return withClusterDns(cri, { address, domain }, resolve(rootDir, 'small-dns'))
+  }
   const tlsFiles = [flags.tlsCertFile, flags.tlsPrivateKeyFile, flags.clientCaFile]
   const [cert, key, clientCa] = tlsFiles.map((path) => path && readFileSync(path, 'utf8'))
   const port = Number(flags.port)
@@ -88,8 +99,7 @@ export const start: StartProgram = async (argv) => {
     // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no
     // ports.
     const client = isFake ? withKubeletPort(context.client, port) : context.client
-    const host = { name, ip, allocatable, podCidr, cri, readNodeInfo: () => readNodeInfo(cri) }
-    const isAmongBig = flags.withBig === 'true'
+    const host = { name, ip, allocatable, podCidr, cri: withDns(cri), readNodeInfo: () => readNodeInfo(cri) }
     return kubeletInCluster(runKubelet, { ...context, client }, { ...host, remembersRuns: true, isAmongBig })
   })
 }

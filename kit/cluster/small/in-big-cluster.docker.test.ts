@@ -25,7 +25,7 @@ describeWith(['docker', 'kubectl'], 'small components in the big cluster', () =>
     cluster.forget()
   })
 
-  it('serve a Deployment', async () => {
+  it('serve a Deployment, whose pods find its Service by name', async () => {
     await eventually(() => kubectl('apply', '-f', 'kit/examples/hello.yaml'))
     await kubectl('rollout', 'status', 'deployment/hello')
     const pods = await kubectl('get', 'pods', '-l', 'app=hello', '-o', 'jsonpath={.items[*].metadata.name}')
@@ -43,6 +43,9 @@ describeWith(['docker', 'kubectl'], 'small components in the big cluster', () =>
       ])
       expect(pods.split(' ').filter((pod) => stdout.includes(pod))).toHaveLength(1)
     }, 60_000)
+    const [pod] = pods.split(' ')
+    const byName = () => kubectl('exec', pod!, '--', 'timeout', '5', 'wget', '-qO-', 'http://hello')
+    await eventually(async () => expect(await byName()).toContain('hello-'), 60_000)
     // The big controller would have generated the slice's name.
     expect(await kubectl('get', 'endpointslices', '-l', 'kubernetes.io/service-name=hello', '-o', 'name')).toMatch(
       /\/hello$/,

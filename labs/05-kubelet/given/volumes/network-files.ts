@@ -88,7 +88,7 @@ export function hostsFile(pod: Stored<Pod>, facts: NetworkFacts): string {
 }
 
 /** Undefined if the pod sets nothing: then the container runtime's own file is right. */
-export function resolvConf({ metadata, spec = { containers: [] } }: Stored<Pod>, dns?: ClusterDns): string | undefined {
+export function resolvConf({ metadata = {}, spec = { containers: [] } }: Pod, dns?: ClusterDns): string | undefined {
   const { dnsPolicy = 'ClusterFirst', dnsConfig, hostNetwork } = spec
   const usesCluster = dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
   const cluster = usesCluster ? dns : undefined
