@@ -1,9 +1,16 @@
 /**
- * `npm run finale -- [--labs] [--name NAME]`: runs the shop with real containers, on the components that you have built.
+ * `npm run finale -- [--exam [--seed N | --seeds N]] [--labs] [--name NAME]`: runs the shop on the components that you
+ * have built.
  *
  * The cluster uses each of your components from the lessons that passes all tests of its chapter, and our versions of
  * the others. If your Raft of step 1.15 passes, etcd runs on it. The manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a
- * pod, a container, etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ * pod, a container, etcd's leader or a node, stop the API server, or roll out a new version. Ctrl-C stops everything.
+ * It runs real containers, so it needs Docker.
+ *
+ * `--exam`: examine the same components together, in a simulated cluster under random faults. It needs no Docker, takes
+ * about a minute, and gives no points. A failure shows who wrote what.
+ *
+ * `--seeds N`: with --exam, play N runs with new seeds. `--seed N` repeats one run.
  *
  * `--labs`: run the big cluster instead, with your code of each lab that fails no test. It names your functions as they
  * do their work, and leaves a page that shows a pod's way through them.
@@ -27,6 +34,7 @@ import { demandRightsFor } from '#cluster/processes/rights.ts'
 import { startCommand } from '#cluster/processes/start-command.ts'
 import { claimDirectory, SMALL_CLUSTER } from '#cluster/small/small-cluster.ts'
 import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
+import { EXAM } from '#course/runner/reports/what-next.ts'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -39,6 +47,7 @@ import { SHOP } from '../kit/examples/shop/releases.ts'
 import { addressOf, showInBrowser } from './cluster/open.ts'
 import { ALL_CALLS } from './finale/call-record.ts'
 import type { Cast } from './finale/cast.ts'
+import { takeExam } from './finale/exam/take-exam.ts'
 import { EXPERIMENTS, type Finale, FUNCTIONS_OF_NEW_POD } from './finale/experiments.ts'
 import { castOfLabs } from './finale/labs-cast.ts'
 import { castOfLessons } from './finale/lessons-cast.ts'
@@ -49,9 +58,24 @@ import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, findingsOf, paintFault } from './up/messages.ts'
 import { bootWithProgress } from './up/progress.ts'
 
+const OPTIONS = {
+  name: { type: 'string' },
+  labs: { type: 'boolean' },
+  exam: { type: 'boolean' },
+  seed: { type: 'string' },
+  seeds: { type: 'string' },
+} as const
+
 export async function main(args: string[]): Promise<number> {
-  const options = { name: { type: 'string', default: 'finale' }, labs: { type: 'boolean', default: false } } as const
-  const { name, labs } = parseArgs({ args, options }).values
+  const { values } = parseArgs({ args, options: OPTIONS })
+  const { name = 'finale', labs = false, exam, seed, seeds } = values
+  if (exam && (labs || values.name !== undefined)) {
+    throw new UsageError(
+      '--exam runs the small components in a simulated cluster, so it takes neither --labs nor --name.',
+    )
+  }
+  if (exam) return takeExam(repositoryRoot, { seed, seeds })
+  if ((seed ?? seeds) !== undefined) throw new UsageError(`Only the examination has seeds: ${EXAM} --seeds 20`)
   const manifest = readShopManifest(repositoryRoot)
   await demandDocker(createEngineClient(), labs)
   const lock = await emptyDirectory(clusterDirectory(name), !labs)
@@ -85,8 +109,9 @@ async function demandDocker(docker: Dockerode, isForLabs: boolean): Promise<void
   const start = isForLabs
     ? startCommand(clusterDirectory('default'), ['--mine all', '--watch', '--runtime fake'])
     : startCommand(clusterDirectory(SMALL_CLUSTER), ['--small', '--mine all', '--runtime fake'])
+  const exam = isForLabs ? '' : `\nThe examination needs no Docker either: ${EXAM}`
   throw new UsageError(
-    `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n${simulated} ${start}`,
+    `The finale runs real containers, and cannot use a Docker engine. ${remedy}\n${simulated} ${start}${exam}`,
   )
 }
 
@@ -152,8 +177,8 @@ async function takeLetters(finale: Finale, cast: Cast): Promise<void> {
     cast.beforeAct?.()
     try {
       console.log(`Done, as with: ${await experiment.run(finale)}`)
-      untried.delete(letter)
-      const closing = untried.size === 0 ? `You have tried all the letters. ${cast.howToEnd}` : undefined
+      const wasLast = untried.delete(letter) && untried.size === 0
+      const closing = wasLast ? `You have tried all the letters. ${cast.howToEnd}` : undefined
       endAct = followAct(finale, cast, experiment.functions, closing)
     } catch (error) {
       console.log(`That has not worked: ${describeError(error)}`)

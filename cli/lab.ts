@@ -85,7 +85,7 @@ export async function main(args: string[]): Promise<number> {
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.small && !step.encore)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
-    else if (word) printShortPath(labs, outcomes, (await loadChapters()).placesInChapters(root))
+    else if (word) printShortPath(root, labs, outcomes, (await loadChapters()).placesInChapters(root))
     else printOverview(root, labs, outcomes, await readOtherWork())
     if (!json) {
       const begun = outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab.name)

@@ -4,7 +4,7 @@ import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory
 import { createEngineClient } from '#cluster/engine/engine-client.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { CLUSTER_LABEL } from '#cluster/network/network.ts'
-import { demandRunning, killComponent } from '#cluster/operations/control-component.ts'
+import { demandRunning, killComponent, startComponent, stopComponent } from '#cluster/operations/control-component.ts'
 import { switchNodeOff, switchNodeOn } from '#cluster/operations/node-power.ts'
 import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -47,6 +47,7 @@ export const FUNCTIONS_OF_NEW_POD: readonly string[] = [
 
 /** The relay is in the other node. */
 const VICTIM = 'node-2'
+export const API_SERVER = 'kube-apiserver'
 
 export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
   Object.entries({
@@ -84,6 +85,15 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
       ],
       functions: ['wantedTaints', 'evictionTimeMs', ...FUNCTIONS_OF_NEW_POD],
       run: switchNode,
+    },
+    o: {
+      title: 'Stop the API server, or start it again',
+      effect: [
+        'The page notices nothing during this outage, but kubectl fails, and no kubelet can send a heartbeat.',
+        'Wait for 40 seconds or more, and type o again. The nodes are healthy, so all pods must stay.',
+      ],
+      functions: ['observeHeartbeat'],
+      run: switchApiServer,
     },
     r: {
       title: 'Roll out a new version',
@@ -146,4 +156,11 @@ async function switchNode({ directory }: Finale): Promise<string> {
   const isOff = nodesOff.includes(VICTIM)
   await (isOff ? switchNodeOn(directory, VICTIM) : switchNodeOff(directory, VICTIM))
   return `npm run cluster -- ${isOff ? 'start' : 'stop'} ${VICTIM}${nameFlag(directory.name)}`
+}
+
+async function switchApiServer({ directory }: Finale): Promise<string> {
+  const { components } = await demandRunning(directory)
+  const isStopped = components[API_SERVER]?.stopped
+  await (isStopped ? startComponent(directory, API_SERVER) : stopComponent(directory, API_SERVER))
+  return `npm run cluster -- ${isStopped ? 'start' : 'stop'} ${API_SERVER}${nameFlag(directory.name)}`
 }

@@ -69,7 +69,7 @@ function calledInLogs(root: string): string[] {
 describeWith(['docker'], 'the finale of the labs', () => {
   it("names only the learner's functions that have run, and leaves a page", { timeout: 0 }, async () => {
     const root = createKit()
-    const { output, named } = await play(root, 'pcern')
+    const { output, named } = await play(root, 'pcerno')
     const written = readCatalog().flatMap((lab) => writtenFunctions(root, lab))
     const called = calledInLogs(root)
     const ran = written.filter(({ file, symbol }) => called.includes(`${file}:${symbol}`)).map(({ symbol }) => symbol)

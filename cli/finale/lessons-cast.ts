@@ -5,7 +5,7 @@ import { writtenFunctions } from '#course/runner/parts/parts.ts'
 import { paint } from '#terminal/stdout-paint.ts'
 import { readUpFlags } from '../up/cluster-options.ts'
 import type { Cast } from './cast.ts'
-import { isWholeRaft, judgeOwnComponents, type OwnComponent } from './own-components.ts'
+import { isWholeRaft, judgeOwnComponents, whoseComponent } from './own-components.ts'
 import type { ShopManifest } from './shop-manifest.ts'
 
 export async function castOfLessons(root: string, name: string, manifest: ShopManifest): Promise<Cast> {
@@ -26,16 +26,6 @@ export async function castOfLessons(root: string, name: string, manifest: ShopMa
     howToEnd: 'Ctrl-C stops everything.',
     sayFarewell: async () => console.log(inviteOwnApp([...(mine ? ['--mine', mine] : []), ...raft])),
   }
-}
-
-function whoseComponent({ step, state }: OwnComponent): string {
-  const whose = {
-    finished: paint.good('yours'),
-    'not finished': `ours stands in: yours does not pass "npm run lab ${step.id}" yet`,
-    untestable: `ours stands in: yours could not be tested. "npm run lab ${step.id}" says more`,
-    'not begun': 'ours stands in: you have not begun it',
-  }
-  return `    ${step.files[0]!.padEnd(22)} ${whose[state]}`
 }
 
 /** @param ownFlags those that choose the learner's finished components */

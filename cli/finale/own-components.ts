@@ -3,6 +3,7 @@ import { readCatalog, type Step, shortPath } from '#course/catalog.ts'
 import { couldNotBeTested, isNotBegun, judgeStep } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
+import { paint } from '#terminal/stdout-paint.ts'
 
 export interface OwnComponent {
   readonly step: Step
@@ -51,4 +52,14 @@ export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> 
       state: states.get(step) ?? 'not begun',
     }
   })
+}
+
+export function whoseComponent({ step, state }: OwnComponent): string {
+  const whose = {
+    finished: paint.good('yours'),
+    'not finished': `ours stands in: yours does not pass "npm run lab ${step.id}" yet`,
+    untestable: `ours stands in: yours could not be tested. "npm run lab ${step.id}" says more`,
+    'not begun': 'ours stands in: you have not begun it',
+  }
+  return `    ${step.files[0]!.padEnd(22)} ${whose[state]}`
 }

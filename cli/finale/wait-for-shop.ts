@@ -9,7 +9,7 @@ import { pause, systemClock } from '#kit/contracts/clock.ts'
 import { waitUntil } from '#kit/system/wait-until.ts'
 import { paint } from '#terminal/stdout-paint.ts'
 import { SHOP, SHOP_PORT } from '../../kit/examples/shop/releases.ts'
-import type { Finale } from './experiments.ts'
+import { API_SERVER, type Finale } from './experiments.ts'
 
 const TIMEOUT_MS = 120_000
 /** For the other pods, once one of them has failed or has answered. */
@@ -58,7 +58,9 @@ export async function waitUntilSettled(finale: Finale, signal: AbortSignal): Pro
 
 /** Whether the control plane knows which nodes are off, and all the wanted pods are ready on the others. */
 async function isSettled({ client, directory }: Finale): Promise<boolean> {
-  const { nodesOff = [] } = readState(directory) ?? {}
+  const { nodesOff = [], components } = readState(directory) ?? {}
+  // Without the API server, nothing changes.
+  if (components?.[API_SERVER]?.stopped) return true
   const nodes = (await client.list<Node>(resources.nodes)).items
   const pods = (await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items
   const { spec, status } = await client.get<Deployment>(resources.deployments, SHOP)

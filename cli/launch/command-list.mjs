@@ -18,7 +18,7 @@ const MAINTAINERS = 'Work on the kit'
 /** @type {Record<string, Record<string, Omit<Command, 'name' | 'reader' | 'file'>>>} */
 const OWN_COMMANDS = {
   Learn: {
-    finale: { summary: 'Run the shop on your components, with real containers.', kind: 'vitest', needsLabs: true },
+    finale: { summary: 'Examine your components, or run the shop on them.', kind: 'vitest', needsLabs: true },
     lab: { summary: 'Show your progress, or test a lab or a step.', kind: 'vitest', isCompiled: true, needsLabs: true },
     guide: { summary: 'Read a guide, or open the course in your browser.', isCompiled: true },
     hint: { summary: 'Get a hint for a step.', isCompiled: true, needsLabs: true },

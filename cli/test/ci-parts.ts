@@ -7,7 +7,7 @@ import { UsageError } from '#terminal/usage-error.ts'
 /** A file belongs to the part that names the longest beginning of its path. */
 export const FOLDERS_OF_PART = {
   course: ['authoring/', 'kit/course/', 'tests/guides/', 'tests/small/'],
-  components: ['labs/', 'tests/', 'kit/core/', 'kit/simulation/', 'kit/simulators/'],
+  components: ['labs/', 'tests/', 'kit/core/', 'kit/shop/', 'kit/simulation/', 'kit/simulators/'],
   commands: ['cli/', 'kit/loading/', 'kit/pages/', 'kit/terminal/', 'kit/testing/', 'tests/commands/'],
   cluster: ['kit/cluster/', 'cli/cluster/', 'cli/finale/', 'cli/own-code/', 'cli/up/'],
   checker: ['checker/', 'cli/checker/'],

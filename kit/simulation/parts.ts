@@ -12,6 +12,7 @@ import {
   SMALL_PROGRAM_NAMES,
 } from '#cluster/components/component-list.ts'
 import { CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
+import type { restoreRaft } from '#etcd/given/small/restore-raft.ts'
 import type { Stored } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
@@ -55,6 +56,8 @@ export interface ClusterOptions {
   readonly small?: boolean
   /** For the small cluster: functions that run in the place of the solutions, such as a learner's `runScheduler`. */
   readonly smallCode?: Partial<SmallCode>
+  /** For the small cluster: makes the Raft of each member of etcd. Default: the Raft of lab 1's steps. */
+  readonly restoreRaft?: typeof restoreRaft | undefined
   /**
    * Three members that run lab 1, or one that only answers as etcd does. Default: "quick", and "raft" in a small
    * cluster.
@@ -137,7 +140,9 @@ export class ClusterWiring {
     this.journal = new Recorder(this.loop, builtInKinds(), journalLimit)
     this.#smallCode = { ...SMALL_CODE, ...definedOnly(options.smallCode ?? {}) }
     const { startMember } = this.#smallCode
-    if (options.small) this.etcd = new SmallEtcd(this.loop, seed, this.journal, options.etcd === 'quick', startMember)
+    const isQuick = options.etcd === 'quick'
+    if (options.small)
+      this.etcd = new SmallEtcd(this.loop, seed, this.journal, isQuick, startMember, options.restoreRaft)
     else this.etcd = options.etcd === 'raft' ? createRaftEtcd(this.loop, seed) : createQuickEtcd(this.loop)
     this.images = new Images({
       images: options.images ?? {},

@@ -59,6 +59,13 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     finale.stdin.write('e\n')
     await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)
 
+    finale.stdin.write('o\n')
+    await eventually(async () => expect(output).toContain('npm run cluster -- stop kube-apiserver'), WITHIN_MS)
+    expect(cluster.state().components['kube-apiserver']).toMatchObject({ stopped: true })
+    await eventually(who, WITHIN_MS)
+    finale.stdin.write('o\n')
+    await eventually(async () => expect(output).toContain('npm run cluster -- start kube-apiserver'), WITHIN_MS)
+
     const ofNode = [`${CLUSTER_LABEL}=${dockerName}`, `${NODE_LABEL}=node-2`]
     const containersOfNode = () => docker.listContainers({ filters: { label: ofNode } })
     await eventually(async () => expect((await containersOfNode()).length).toBeGreaterThan(1), WITHIN_MS)

@@ -105,7 +105,7 @@ export const nothingIsLeft: EndRule = {
         yield problem(object, `stays Terminating${finalizers.length > 0 ? `, with the finalizers ${finalizers}` : ''}`)
       } else if (!deletionTimestamp && ownerReferences.length > 0 && ownerReferences.every(isGone)) {
         yield problem(object, `stays, although its owner ${ownerReferences[0]!.name} is gone`)
-      } else if (namespace && !cluster.get(resources.namespaces, namespace)) {
+      } else if (namespace && !cluster.isSmall && !cluster.get(resources.namespaces, namespace)) {
         yield problem(object, 'stays, although its namespace is gone')
       }
     }

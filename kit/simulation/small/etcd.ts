@@ -26,10 +26,12 @@ export class SmallEtcd {
     journal: Recorder,
     isQuick: boolean,
     startMember: SmallCode['startMember'],
+    restoreRaft?: Members['restoreRaft'],
   ) {
     this.#startMember = startMember
     this.members = isQuick ? MEMBERS.slice(0, 1) : MEMBERS
     this.#replicas = isQuick ? new MemoryStore() : new Members(loop, seed)
+    if (restoreRaft && this.#replicas instanceof Members) this.#replicas.restoreRaft = restoreRaft
     this.#journal = journal
   }
 

@@ -30,6 +30,8 @@ export class Members {
   diskMsOf: (name: string) => number = () => 1 + this.#random.below(3)
   /** For a lesson, which shows the messages on their way. */
   onSend: ((message: Message) => { deliver(): void; lose(): void } | undefined) | undefined
+  /** Makes the Raft of a member that starts. */
+  restoreRaft = restoreRaft
   readonly voters: readonly string[]
   readonly #loop: EventLoop
   readonly #random: Random
@@ -46,7 +48,7 @@ export class Members {
   /** What a member is handed for one life. */
   handTo(name: string, process: Process): Member {
     const records = this.disks.get(name)!
-    const raft = restoreRaft(name, this.voters, records, this.#random.below(2 ** 31))
+    const raft = this.restoreRaft(name, this.voters, records, this.#random.below(2 ** 31))
     const life: Life = { process, raft, listeners: [] }
     this.#lives.set(name, life)
     process.onEnd(() => this.#lives.delete(name))

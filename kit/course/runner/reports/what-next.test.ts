@@ -115,5 +115,5 @@ it('leads from a whole step to its experiment, and to the next empty file or the
     'Step 3.13 passes.   See it in the cluster: npm run guide 3.13 see',
     'Next: npm run lab 4.18  A whole controller manager',
   ])
-  expect(endOfWholeStep(scheduler!, undefined, paint)[1]).toContain('Next: npm run finale ')
+  expect(endOfWholeStep(scheduler!, undefined, paint)[1]).toContain('Next: npm run finale -- --exam ')
 })

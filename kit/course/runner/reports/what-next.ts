@@ -10,6 +10,8 @@ import { STAR, scoreOf } from './lab-report.ts'
 /** The finale of the whole steps. */
 export const FINALE = 'npm run finale'
 export const FINALE_TEXT = 'runs the shop on your own Kubernetes'
+export const EXAM = 'npm run finale -- --exam'
+export const EXAM_TEXT = 'examines all your files together'
 
 /** A cluster that runs in the learner's folder. */
 export interface RunningCluster {
@@ -149,7 +151,7 @@ export function endOfWholeStep(step: Step, next: Step | undefined, paint: Paint)
 }
 
 export function nextEmptyFile(next: Step | undefined, paint: Paint): string {
-  const [command, text] = next ? [`npm run lab ${next.id}`, next.title] : [FINALE, FINALE_TEXT]
+  const [command, text] = next ? [`npm run lab ${next.id}`, next.title] : [EXAM, EXAM_TEXT]
   return `Next: ${paint.link(command)}  ${text}`
 }
 

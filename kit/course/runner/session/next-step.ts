@@ -103,7 +103,7 @@ export async function findNextStep(
   return firstOpen(ahead, rest)?.step
 }
 
-/** The whole step to write after this one has passed. Undefined if only the finale is left. */
+/** The whole step to write after this one has passed. Undefined if only the examination and the finale are left. */
 export function findNextEmptyFile(root: string, after: Step): Step | undefined {
   const labs = readCatalog(root)
   const others = emptyFileSteps(labs).filter(({ id }) => id !== after.id)

@@ -3,11 +3,11 @@ import { WAYS_IN } from '#loading/ways-in.mjs'
 import { stripAnsi } from '#terminal/layout.ts'
 import { type Lab, readCatalog, type Step } from '../../catalog.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
-import { hasPlayedFinale } from './finale-record.ts'
+import { hasPassedExam, hasPlayedFinale } from './finale-record.ts'
 import { chooseNext, progressOf } from './next-step.ts'
 import { printOverview } from './overview.ts'
 
-vi.mock('./finale-record.ts', () => ({ hasPlayedFinale: vi.fn(() => false) }))
+vi.mock('./finale-record.ts', () => ({ hasPlayedFinale: vi.fn(() => false), hasPassedExam: vi.fn(() => false) }))
 
 /** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
@@ -132,11 +132,14 @@ describe('the overview', () => {
     expect(all).toMatch(/Next +npm run guide epilogue/)
   })
 
-  it('leads through all empty files to the finale, once one of them is begun', () => {
+  it('leads through all empty files to the examination and then to the finale, once one of them is begun', () => {
     const way = ['3.13', '4.18', '4.20', '6.14', '5.15', '2.19', '1.14', '1.15']
-    const nextAfter = (...passed: string[]) => /Next +npm run (lab \S+|finale)/.exec(overviewWith(...passed))?.[1]
+    const nextAfter = (...passed: string[]) =>
+      /Next +npm run (lab \S+|finale(?: -- --exam)?)/.exec(overviewWith(...passed))?.[1]
     const offers = way.map((_, index) => nextAfter(...way.slice(0, index + 1)))
-    expect(offers).toEqual([...way.slice(1).map((id) => `lab ${id}`), 'finale'])
+    expect(offers).toEqual([...way.slice(1).map((id) => `lab ${id}`), 'finale -- --exam'])
+    vi.mocked(hasPassedExam).mockReturnValueOnce(true)
+    expect(nextAfter(...way)).toBe('finale')
     expect(nextAfter('1.15')).toBe('lab 3.13')
   })
 

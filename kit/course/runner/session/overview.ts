@@ -25,10 +25,10 @@ import { lacksFile, passedParts, type StepOutcome } from '../outcomes/outcome.ts
 import { runConfirmingTrials } from '../parts/part-trials.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import { earned, isSettled, labHeading, outcomeLine, points, STAR, summary } from '../reports/lab-report.ts'
-import { FINALE, FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
+import { EXAM, EXAM_TEXT, FINALE, FINALE_TEXT, titleInOffer } from '../reports/what-next.ts'
 import type { LabSteps } from '../testing/lab-projects.ts'
 import { createLabRunner } from '../testing/run-labs.ts'
-import { hasPlayedFinale } from './finale-record.ts'
+import { hasPassedExam, hasPlayedFinale } from './finale-record.ts'
 import { judgeSteps } from './judge-steps.ts'
 import { prepareVerdicts } from './known-verdicts.ts'
 import { chooseNext, firstOpen, labsWithOpenCore, progressOf } from './next-step.ts'
@@ -143,21 +143,27 @@ export function printOverview(
       ...others.map((group) => groupLine(group, paint)),
       ...(others.length > 0 ? [''] : []),
       ...(isNewcomer ? newcomerLines(paint) : []),
-      ...(isOnlyInEmptyFiles ? nextInEmptyFiles(whole, places, paint) : []),
+      ...(isOnlyInEmptyFiles ? nextInEmptyFiles(root, whole, places, paint) : []),
       ...(isNewcomer || isOnlyInEmptyFiles ? [] : nextInLabs(root, course, paint)),
-      ...(isOnBothPaths ? nextInEmptyFiles(whole, places, paint, 'Or').slice(0, 1) : []),
+      ...(isOnBothPaths ? nextInEmptyFiles(root, whole, places, paint, 'Or').slice(0, 1) : []),
       ...offers.map(({ command, text }) => commandLine('Also', command, text, paint)),
     ],
     paint,
   )
 }
 
-export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
+export function printShortPath(
+  root: string,
+  labs: readonly Lab[],
+  outcomes: readonly StepOutcome[],
+  places: LessonPlaces,
+): void {
   const paint = createPaint(wantsColours(process.stdout))
   print(
     [
       ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
       ...nextInEmptyFiles(
+        root,
         onShortPath(labs, outcomes).filter(({ step }) => !step.star),
         places,
         paint,
@@ -229,6 +235,7 @@ function print(lines: readonly string[], paint: Paint): void {
 
 /** @param outcomes of whole steps, in the order in which to write them */
 function nextInEmptyFiles(
+  root: string,
   outcomes: readonly StepOutcome[],
   places: LessonPlaces,
   paint: Paint,
@@ -238,7 +245,10 @@ function nextInEmptyFiles(
   if (inLesson) return [commandLine(label, 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
   const steps = outcomes.map(({ step }) => step)
   const next = firstOpen(steps, outcomes.map(progressOf))?.step
-  return next ? stepLines(next, next.title, paint, label) : [commandLine(label, FINALE, FINALE_TEXT, paint)]
+  if (next) return stepLines(next, next.title, paint, label)
+  return [
+    hasPassedExam(root) ? commandLine(label, FINALE, FINALE_TEXT, paint) : commandLine(label, EXAM, EXAM_TEXT, paint),
+  ]
 }
 
 function newcomerLines(paint: Paint): string[] {
