@@ -966,7 +966,7 @@
   hint: stage 4
   mistake: A binding counts only when the cache shows it, so the same room is given away again.
   file: small-scheduler.ts
-  find: "running.filter((other) => nodeOf(other) === node.metadata.name)"
+  find: "running.filter((other) => nodesOf(other).includes(node.metadata.name))"
   replace: "running.filter((other) => other.spec?.nodeName === node.metadata.name)"
 - step: "3.13"
   name: forgets-after-lost-answer
@@ -979,8 +979,22 @@
   name: never-sends-again
   mistake: A binding without an answer is taken for one that has happened, so the pod waits for ever.
   file: small-scheduler.ts
-  find: "{ node, isBound: false }"
-  replace: "{ node, isBound: true }"
+  find: "isBound: false }"
+  replace: "isBound: true }"
+- step: "3.13"
+  name: never-chooses-again
+  mistake: A binding is sent again for the same node, also if that node has been cordoned for minutes.
+  caughtBy: random faults and changes
+  file: small-scheduler.ts
+  find: "const node = choose(pod)"
+  replace: "const node = nodesOf(pod)[0] ?? choose(pod)"
+- step: "3.13"
+  name: timeout-frees-room
+  mistake: An error with the code 504 is taken for a refusal, although the binding may be stored.
+  caughtBy: random faults and changes
+  file: small-scheduler.ts
+  find: "log.error(`binding ${pod.metadata.name}`, error)"
+  replace: "if ((error as { code?: number }).code === 504) assumed.delete(pod.metadata.uid)"
 - step: "3.13"
   name: binds-by-name
   mistake: The Binding has no uid, so it also holds for a new pod with the same name.

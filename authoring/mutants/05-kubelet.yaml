@@ -979,8 +979,15 @@
   hint: stage 4
   mistake: The sandbox of a pod that was removed meanwhile runs for ever.
   file: small-kubelet.ts
-  find: "if (!isWanted) work("
-  replace: "if (isWanted && !podUid) work("
+  find: "if (isWanted) continue"
+  replace: "if (podUid) continue"
+- step: "5.15"
+  name: force-waits-for-grace
+  caughtBy: random faults and changes
+  mistake: A pod that is removed by force keeps running until the grace period of its first deletion is over.
+  file: small-kubelet.ts
+  find: "work(`${podUid}, an orphan`,"
+  replace: "work(podUid,"
 - step: "5.15"
   name: two-workers-for-a-pod
   caughtBy: the restartPolicy decides

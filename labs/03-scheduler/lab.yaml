@@ -522,8 +522,12 @@ steps:
     hours: 4.5
     whole: true
     files: [small-scheduler.ts]
-    size: { functions: 1, lines: 106 }
+    size: { functions: 1, lines: 109 }
     tests: [tests/step-13-small-scheduler.test.ts]
+    changed:
+      2.2.0: >-
+        The last stage has longer and harder faults. Choose the node again before each try of a binding. After a
+        ConnectionError or a code of 500 or more, keep the pod's room on each node that you have asked for.
     hints:
       stage 1:
         question: >-
@@ -567,14 +571,14 @@ steps:
         question: >-
           What do you know about a pod whose binding got no answer?
         plan: >-
-          It may be bound. So its room stays taken, and you ask for the same node again. A later refusal says nothing
-          about the earlier request. Meanwhile, go on with the other pods.
+          It may be bound, now or a minute later. So its room stays taken, and you ask again. A later refusal says
+          nothing about the earlier request. Meanwhile, go on with the other pods.
         recipe: >-
           Note the node in `assumed` before you send the Binding, and keep it after any error. Send once in each pass,
-          in a `try`, to the assumed node. Skip pods whose binding has succeeded.
+          in a `try`. Skip pods whose binding has succeeded.
       stage 6:
         question: >-
-          You are killed at any moment, and start with empty maps. When is it safe to bind again?
+          A fault can last for minutes. Is the node that you have chosen still right at its end?
         plan: >-
-          Bind nothing before you have listed the pods. All that you must know after a crash is in that list. For any
-          other failure, the timeline shows which of the earlier stages is not yet complete.
+          Choose again before each try, and count the pod on every node that you have asked for. After a crash, bind
+          nothing before you have listed the pods. For any other failure, read the faults that have led to it.

@@ -486,12 +486,15 @@ steps:
     hours: 7.5
     whole: true
     files: [small-kubelet.ts]
-    size: { functions: 1, lines: 176 }
+    size: { functions: 1, lines: 177 }
     tests: [tests/step-15-small-kubelet.test.ts]
     changed:
       2.1.0: >-
         The tests' API server now fills in defaults and validates, as a cluster does. So compare a status with
         `hasFields`. Read the Lease with `get`, and send its `resourceVersion` when you update it.
+      2.2.0: >-
+        The last stage has longer and harder faults. A deletion by force must not wait for the pod's grace period. A
+        write can arrive late, so a patch of a pod's status needs the pod's `resourceVersion`.
     hints:
       stage 1:
         question: >-
@@ -559,7 +562,8 @@ steps:
           Any call can fail. What stops for ever, or is skipped, when it does?
         plan: >-
           No failure may end a loop, or leave a pod busy. Work from the cache, and start containers before you write
-          the status: then restarts need no API server.
+          the status: then restarts need no API server. A write may have happened in spite of its error, so keep no
+          version of the Lease or the Node. An orphan must not wait for the worker that its pod had.
         recipe: >-
           Wrap each heartbeat and each pod's work in `loop.attempt`. Take the uid out of the busy set after a failure,
           too. After a failed heartbeat, try again in a second.

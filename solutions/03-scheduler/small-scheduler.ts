@@ -38,9 +38,9 @@ export async function runScheduler(context: Context): Promise<void> {
    * The cache lags behind our own bindings. Until it shows one, we *assume* the pod
    * on its node. The key is the pod's uid, because names are used again.
    */
-  const assumed = new Map<string, { node: string; isBound: boolean }>()
-  const nodeOf = (pod: Stored<Pod>) =>
-    pod.spec?.nodeName ?? assumed.get(pod.metadata.uid)?.node
+  const assumed = new Map<string, { nodes: string[]; isBound: boolean }>()
+  const nodesOf = ({ metadata, spec }: Stored<Pod>) =>
+    spec?.nodeName ? [spec.nodeName] : (assumed.get(metadata.uid)?.nodes ?? [])
 
   /** Looks at each pod once. */
   async function pass(): Promise<void> {
@@ -58,24 +58,28 @@ export async function runScheduler(context: Context): Promise<void> {
 
   async function schedule(pod: Stored<Pod>): Promise<void> {
     const { uid } = pod.metadata
-    const node = nodeOf(pod) ?? choose(pod)
+    const node = choose(pod)
     if (!node || assumed.get(uid)?.isBound) return
-    // If the request fails, the pod may be bound all the same. So its place stays
-    // taken, and the next pass asks for the same node.
-    assumed.set(uid, { node, isBound: false })
+    // If the request fails, the pod may be bound all the same, even a minute later.
+    // So its place stays taken on each node that we have asked for.
+    const tried = new Set([...nodesOf(pod), node])
+    assumed.set(uid, { nodes: [...tried], isBound: false })
     await bind(pod, node)
-    assumed.set(uid, { node, isBound: true })
+    assumed.set(uid, { nodes: [node], isBound: true })
   }
 
   /** Filter, then score: of the nodes where the pod fits, take the emptiest. */
   function choose(pod: Stored<Pod>): string | undefined {
-    const running = pods().filter((other) => !hasEnded(other))
+    const others = pods().filter(({ metadata }) => metadata.uid !== pod.metadata.uid)
+    const running = others.filter((other) => !hasEnded(other))
     const podsOn = (node: Stored<Node>) =>
-      running.filter((other) => nodeOf(other) === node.metadata.name)
-    const [best] = nodes()
+      running.filter((other) => nodesOf(other).includes(node.metadata.name))
+    const fitting = nodes()
       .filter((node) => accepts(node, pod) && hasRoom(node, [...podsOn(node), pod]))
       .sort((a, b) => podsOn(a).length - podsOn(b).length)
-    return best?.metadata.name
+      .map((node) => node.metadata.name)
+    // A second try keeps its node if it can, so that the pod takes room only once.
+    return fitting.find((name) => nodesOf(pod).includes(name)) ?? fitting[0]
   }
 
   /** Asks the API server to write the node's name into the pod. */

@@ -59,7 +59,9 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     // Orphans: no event tells us about a pod that was deleted while we were away.
     for (const { podUid } of await runtime.listSandboxes()) {
       const isWanted = pods().some(({ metadata }) => metadata.uid === podUid)
-      if (!isWanted) work(podUid, () => killPod(podUid, ORPHAN_GRACE_SECONDS))
+      if (isWanted) continue
+      // It needs a worker of its own: the pod's may still wait for a long grace period.
+      work(`${podUid}, an orphan`, () => killPod(podUid, ORPHAN_GRACE_SECONDS))
     }
   }
 

@@ -47,20 +47,22 @@ export async function runKubelet(
   await pods.synced
   void repeat(2_000, async () => {
     for (const { metadata, spec } of pods.list()) if (spec?.nodeName === name) follow(metadata.uid)
-    for (const { podUid } of await runtime.listSandboxes()) follow(podUid)
+    for (const { id, podUid } of await runtime.listSandboxes()) {
+      const isWanted = pods.list().some(({ metadata }) => metadata.uid === podUid)
+      if (!isWanted) await runtime.removeSandbox(id)
+    }
   })
 
   async function step(uid: string): Promise<unknown> {
     const pod = pods.list().find(({ metadata }) => metadata.uid === uid)
+    if (!pod) return 'done'
     const sandboxes = await runtime.listSandboxes(uid)
     const containers = sandboxes.flatMap((each) => each.containers)
-    if (!pod || pod.metadata.deletionTimestamp) {
-      const graceSeconds = pod?.metadata.deletionGracePeriodSeconds
+    if (pod.metadata.deletionTimestamp) {
+      const graceSeconds = pod.metadata.deletionGracePeriodSeconds
       if (graceSeconds) await Promise.all(containers.map(({ id }) => runtime.stopContainer(id, graceSeconds)))
       for (const { id } of sandboxes) await runtime.removeSandbox(id)
-      return pod
-        ? client.delete(resources.pods, pod.metadata, { gracePeriodSeconds: 0, preconditions: { uid } })
-        : 'done'
+      return client.delete(resources.pods, pod.metadata, { gracePeriodSeconds: 0, preconditions: { uid } })
     }
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return undefined
     const sandbox = sandboxes.find(({ isRunning }) => isRunning)
@@ -81,8 +83,10 @@ export async function runKubelet(
       })),
     }
     const ref = { ...pod.metadata, subresource: 'status' }
+    // With the version, a patch that arrives late cannot replace a newer status.
+    const metadata = { uid, resourceVersion: pod.metadata.resourceVersion }
     if (!hasFields(pod.status, status))
-      await client.patch(resources.pods, ref, MERGE, { metadata: { uid }, status }).catch(ignore)
+      await client.patch(resources.pods, ref, MERGE, { metadata, status }).catch(ignore)
     if (!sandbox) return isOver || runtime.runSandbox(pod)
     for (const { spec, last } of runs) {
       if (last?.state === 'created') return runtime.startContainer(last.id)

@@ -15,9 +15,14 @@ import { runDeployments } from './other-deployments.ts'
 import { runKubelet } from './other-kubelet.ts'
 import { runProxy } from './other-proxy.ts'
 import { runScheduler } from './other-scheduler.ts'
+import { withSampledSeeds } from './sampled-seeds.ts'
+import { runKubelet as runSecondKubelet } from './second-kubelet.ts'
+import { runScheduler as runSecondScheduler } from './second-scheduler.ts'
 
-describe('another scheduler', () => testScenes(schedulerStages(runScheduler)))
+describe('another scheduler', () => testScenes(withSampledSeeds(schedulerStages(runScheduler))))
+describe('a second scheduler', () => testScenes(withSampledSeeds(schedulerStages(runSecondScheduler))))
 describe('other controllers', () => testScenes(controllerStages(runControllers)))
 describe('another Deployment controller', () => testScenes(deploymentStages(runDeployments)))
-describe('another kubelet', () => testScenes(kubeletStages(runKubelet)))
+describe('another kubelet', () => testScenes(withSampledSeeds(kubeletStages(runKubelet))))
+describe('a second kubelet', () => testScenes(withSampledSeeds(kubeletStages(runSecondKubelet))))
 describe('another proxy', () => testScenes(proxyStages(runProxy)))

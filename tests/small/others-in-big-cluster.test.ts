@@ -85,12 +85,12 @@ it('a kubelet sends no heartbeat while its runtime does not answer', async () =>
     world.start()
     await world.registered()
     // Half of this share of calls fails before its work. So all do.
-    world.runtime.failures = 2
+    world.runtime.isDown = true
     await judge.run(1_000)
     const last = leaseVersion()
     await judge.run(60_000)
     expect(leaseVersion()).toBe(last)
-    world.runtime.failures = 0
+    world.runtime.isDown = false
     world.expectHeartbeats()
     await judge.run(30_000)
   })

@@ -1,6 +1,7 @@
 /**
  * What was right by its guide stays green. `df213787/` has the code of three designs that passed the scenes of that
  * release. Each broke some rules of its guide. It fails the scenes of these rules, and passes all others.
+ * The random stages are left out, because they have rules that no guide of that release had.
  *
  * @module-tag slow
  */
@@ -56,7 +57,10 @@ describe('the released proxy', () =>
 
 /** @param broken by the title of a scene: the words of the release's guide that the design does not follow */
 function testReleased(stages: Stages, broken: Readonly<Record<string, string>>): void {
-  const kept = Object.entries(stages).map(([name, scenes]) => [name, scenes.filter(({ title }) => !broken[title])])
+  const kept = Object.entries(stages).map(([name, scenes]) => [
+    name,
+    scenes.filter(({ title, isPlanned }) => !broken[title] && !isPlanned),
+  ])
   testScenes(Object.fromEntries(kept))
   it.each(Object.entries(broken))('fails "%s", as its guide said: "%s"', async (title) => {
     const scene = Object.values(stages)

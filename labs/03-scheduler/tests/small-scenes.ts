@@ -10,6 +10,7 @@ import {
   type Stages,
   scenesIn,
 } from '#simulation/judge/scenes.ts'
+import { playRandomStage } from './small-random.ts'
 import { type Scheduler, SchedulerWorld } from './small-world.ts'
 
 const ONE_CPU = [{ cpu: '1' }]
@@ -589,28 +590,16 @@ export function stagesOf(scheduler: Scheduler): Stages {
     ],
 
     'all at once': [
-      scene('crashes, lags and a bad network', ASSUME, {
+      scene('random faults and changes', ASSUME, {
         scenario:
-          'Pods of random sizes come and go on three nodes. ' +
-          'Messages are late or lost, watches end, and your scheduler is killed after some bindings.',
-        rule: 'No node is ever overfull. When the faults are over, no pod waits that fits.',
-        seeds: 5,
-        async play(world, judge) {
-          const { random } = world
-          world.admitPods()
-          for (const name of ['node-1', 'node-2', 'node-3']) world.addNode(name, { cpu: '2' })
-          world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
-          world.disturb({ delayMs: 100, watchLagMs: 3_000, lostRequests: 0.1, lostAnswers: 0.2 })
-          world.start()
-          for (let n = 1; n <= 20; n++) {
-            world.addPod(`pod-${n}`, [{ cpu: random.pick(['250m', '500m', '1']) }])
-            if (random.chance(0.3)) world.removePod(random.pick(world.list(resources.pods)).metadata.name)
-            if (random.chance(0.1)) world.endWatches()
-            await judge.run(random.below(4_000))
-          }
-          world.disturb({})
-          await world.allBound(120_000)
-        },
+          'Pods come and go on nodes that are nearly full, and the nodes change. The seed chooses a few kinds of ' +
+          'fault, which may last for minutes.',
+        rule:
+          'Each binding is right for the node as you can have seen it when you send the request. No node is ever ' +
+          'overfull. Within 30 seconds after a fault, no pod waits that fits.',
+        seeds: 84,
+        isPlanned: true,
+        play: playRandomStage,
       }),
     ],
   }

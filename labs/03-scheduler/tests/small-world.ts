@@ -2,17 +2,19 @@
 
 import { rulesOfUser } from '#apiserver/given/bootstrap/roles.ts'
 import { hasFields } from '#kit/api/has-fields.ts'
-import { type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
-import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
+import { type Node, objectKey, type Pod, type PodSpec } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { matchesLabels } from '#kit/api/selectors.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
+import { BindingRules, podsOn, whyNotFitting } from './small-rules.ts'
 
 export type Scheduler = (context: Context) => Promise<void>
 type Amounts = Readonly<Record<string, string>>
+
+/** The guide gives a scheduler this time to act on a change. */
+export const REACTION_MS = 30_000
 
 const ONLY_THE_REASON =
   'A scheduler may only write the condition PodScheduled, and only while its pod waits for a node.'
@@ -25,6 +27,7 @@ export class SchedulerWorld extends FakeCluster {
       rules: rulesOfUser('system:kube-scheduler'),
       advice: 'A scheduler reads pods and nodes, and sets spec.nodeName by creating a Binding.',
     }
+    const rules = new BindingRules(this)
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
       if (!isYours) return
       if (!before || !after || after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp) {
@@ -40,7 +43,7 @@ export class SchedulerWorld extends FakeCluster {
         const advice = "A binding needs the node's name, and not the node or a promise."
         return judge.report(`You have bound the pod ${after.metadata.name} to something that is no string. ${advice}`)
       }
-      const problem = this.#whyNot(after, node)
+      const problem = rules.whyWrong(after, node)
       if (!problem) return
       const { uid, name } = after.metadata
       judge.report(about(uid, `You have bound the pod ${name} to ${node}, but ${problem}.`))
@@ -89,47 +92,19 @@ export class SchedulerWorld extends FakeCluster {
   }
 
   /** Waits until no pod waits that fits somewhere. */
-  allBound(withinMs = 30_000, except?: string): Promise<void> {
+  allBound(withinMs = REACTION_MS, except?: string): Promise<void> {
     return this.judge.eventually(() => {
       for (const pod of this.list<Pod>(resources.pods)) {
         if (pod.spec?.nodeName || pod.metadata.name === except) continue
-        const node = this.list<Node>(resources.nodes).find(({ metadata }) => !this.#whyNot(pod, metadata.name))
+        const node = this.list<Node>(resources.nodes).find(
+          (each) => !whyNotFitting(pod, each, podsOn(this, each.metadata.name)),
+        )
         const name = objectKey(pod).replace(/^default\//, '')
         if (!node) continue
         return about(pod.metadata.uid, `The pod ${name} has no node, although it fits on ${node.metadata.name}.`)
       }
       return undefined
     }, withinMs)
-  }
-
-  #whyNot(pod: Stored<Pod>, nodeName: string): string | undefined {
-    const node = this.get<Node>(resources.nodes, nodeName)
-    const { schedulerName, nodeSelector = {} } = pod.spec!
-    if (schedulerName !== 'default-scheduler') return `its schedulerName is ${schedulerName}`
-    if (!node) return 'there is no such node'
-    const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status
-    if (ready !== 'True') return `the node's condition Ready is ${ready ?? 'missing'}`
-    if (node.spec?.unschedulable) return 'the node is unschedulable'
-    if (!matchesLabels(nodeSelector, node.metadata.labels)) return `its nodeSelector is ${JSON.stringify(nodeSelector)}`
-
-    const others = this.list<Pod>(resources.pods).filter(
-      ({ metadata, spec, status }) =>
-        metadata.uid !== pod.metadata.uid &&
-        spec?.nodeName === nodeName &&
-        !/Succeeded|Failed/.test(status?.phase ?? ''),
-    )
-    const all = [...others, pod]
-    const names = all.map(({ metadata }) => metadata.name).join(', ')
-    const allocatable = node.status!.allocatable!
-    if (all.length > Number(allocatable.pods))
-      return `the node has room for ${allocatable.pods} pods, and now has ${names}`
-    for (const [resource, parse, unit] of MEASURES) {
-      const containers = all.flatMap(({ spec }) => spec!.containers)
-      const sum = containers.reduce((total, { resources }) => total + parse(resources?.requests?.[resource] ?? '0'), 0)
-      if (sum <= parse(allocatable[resource]!)) continue
-      return `the node has ${resource} ${allocatable[resource]}, and its pods (${names}) now request ${unit(sum)}`
-    }
-    return undefined
   }
 }
 
@@ -141,8 +116,3 @@ function differsOnlyInPodScheduled(before: Pod, after: Pod): boolean {
   })
   return hasFields(restOf(before), restOf(after)) && hasFields(restOf(after), restOf(before))
 }
-
-const MEASURES = [
-  ['cpu', cpuMillicores, (millicores: number) => `${millicores}m`],
-  ['memory', memoryBytes, (bytes: number) => `${bytes / 2 ** 20}Mi`],
-] as const

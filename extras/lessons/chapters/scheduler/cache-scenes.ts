@@ -9,6 +9,8 @@ const MAX_LISTS_AT_REST = 5
 /** It allows a pause of a tenth of a second. */
 const MAX_LISTS_IN_FIVE_SECONDS = 50
 
+const LOST = { type: 'lost request' } as const
+
 export function cacheScenes(scene: DefineScene): Scene[] {
   return [
     scene('the pods are listed only once', WATCH, {
@@ -184,6 +186,46 @@ export function cacheScenes(scene: DefineScene): Scene[] {
         world.start()
         await judge.run(4_000)
         world.addNode('node-2', { cpu: '1' })
+        await world.allBound()
+      },
+    }),
+    scene('a node is cordoned while its bindings are lost', SCHEDULER, {
+      scenario: 'For 10 seconds, all your bindings are lost. Meanwhile, node-1 is cordoned, and node-2 is added.',
+      rule: 'Each binding that you send must be right for the node as it is now, also a second try.',
+      async play(world, judge) {
+        world.addNode('node-1')
+        world.addPod('web', ONE_CPU)
+        const endLosses = world.addMishaps(({ subresource }) => (subresource === 'binding' ? LOST : undefined))
+        world.start()
+        await judge.run(3_000)
+        world.cordon('node-1')
+        world.addNode('node-2')
+        await judge.run(7_000)
+        judge.note('your bindings arrive now')
+        endLosses()
+        await world.allBound()
+      },
+    }),
+    scene('a late binding keeps its room on the first node', SCHEDULER, {
+      scenario:
+        'Each node has room for one pod. Your first binding of a, to node-1, arrives 20 seconds after its error. ' +
+        'Your next ones are lost. Meanwhile, node-1 is cordoned for a while, node-2 is added, and b is created.',
+      rule: 'Any binding that you have sent may still arrive. The pod takes room on each node that you have asked for.',
+      async play(world, judge) {
+        world.addNode('node-1', { cpu: '1' })
+        world.addPod('a', ONE_CPU)
+        world.addMishaps(({ subresource, name }) => {
+          if (subresource !== 'binding' || name !== 'a') return undefined
+          return world.bindingsOf('a').length === 1 ? { type: 'late request', lateMs: 21_000 } : LOST
+        })
+        world.start()
+        await judge.run(3_000)
+        world.cordon('node-1')
+        world.addNode('node-2', { cpu: '1' })
+        await judge.run(6_000)
+        world.addPod('b', ONE_CPU)
+        world.liftCordon('node-1')
+        await judge.run(15_000)
         await world.allBound()
       },
     }),

@@ -41,6 +41,11 @@ export class LessonWorld extends SchedulerWorld {
     this.#shutdown.abort()
   }
 
+  cordon(node: string): void {
+    this.judge.note(`somebody cordons ${node}`)
+    this.change<Node>(resources.nodes, node, ({ spec }) => Object.assign(spec!, { unschedulable: true }))
+  }
+
   liftCordon(node: string): void {
     this.judge.note(`somebody lifts the cordon of ${node}`)
     const lift = ({ spec }: Node) => Object.assign(spec!, { unschedulable: false })

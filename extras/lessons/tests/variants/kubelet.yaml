@@ -286,17 +286,20 @@ workers:
     edits: [["for (const pod of pods()) work(pod.metadata.uid, () => syncPod(pod))", "await Promise.allSettled(pods().map(syncPod))"]]
     fails: has waited for
   - wrong: waits for each orphan
-    edits: [["work(podUid, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "await killPod(podUid, ORPHAN_GRACE_SECONDS)"]]
+    edits: [["work(`${podUid}, an orphan`, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "await killPod(podUid, ORPHAN_GRACE_SECONDS)"]]
     fails: has waited for
   - wrong: waits for a pod that is being deleted
     edits: [["for (const pod of pods()) work(", "for (const pod of pods()) if (pod.metadata.deletionTimestamp) await terminatePod(pod); else work("]]
     fails: has waited for
   - wrong: gives an orphan a new worker in each pass, and not only one at a time
-    edits: [["work(podUid, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "void loop.attempt('orphan', () => killPod(podUid, ORPHAN_GRACE_SECONDS))"]]
+    edits: [["work(`${podUid}, an orphan`, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "void loop.attempt('orphan', () => killPod(podUid, ORPHAN_GRACE_SECONDS))"]]
     fails: You call stopContainer for container-\d+, while another worker of its
   - wrong: has one worker for all orphans, so that they wait for each other
-    edits: [["work(podUid,", "work('orphans',"]]
+    edits: [["work(`${podUid}, an orphan`,", "work('orphans',"]]
     fails: The orphan old-6 still waits for the other orphans
+  - wrong: lets an orphan wait for the worker of its pod
+    edits: [["`${podUid}, an orphan`", "podUid"]]
+    fails: the runtime still has its sandbox
   - wrong: gives a marked pod a second worker
     edits: [["work(pod.metadata.uid,", "work(pod.metadata.uid + Boolean(pod.metadata.deletionTimestamp),"]]
     fails: You call removeSandbox for sandbox-\d+, while another worker of its pod

@@ -279,3 +279,12 @@ no-answer:
   - wrong: forgets the assumption, and asks again for another node
     edits: [["const node = nodeOf(pod) ?? choose(pod)", "if (!assumed.get(uid)?.isBound) assumed.delete(uid); const node = nodeOf(pod) ?? choose(pod)"]]
     fails: the node has cpu 1, and its pods \(a, agent, b\) now request 2000m
+second-choice:
+  - wrong: keeps the room only on the newest node
+    edits: [["[...nodesOf(pod), node]", "[node]"]]
+    fails: now request 2000m
+  - wrong: counts the pod against itself
+    edits: [["metadata.uid !== pod.metadata.uid", "metadata.uid"]]
+    fails: has no node
+  - right: does not prefer a node that it has asked for
+    edits: [["fitting.find((name) => nodesOf(pod).includes(name)) ?? fitting[0]", "fitting[0]"]]

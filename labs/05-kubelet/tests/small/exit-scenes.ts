@@ -3,9 +3,8 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { whyWrongContainerStatuses } from './checks.ts'
 import { LIFECYCLE } from './sources.ts'
-import { type DefineScene, EARLY_RESTART_MS, type KubeletWorld, REACTION_MS } from './world.ts'
+import { type DefineScene, EARLY_RESTART_MS, type KubeletWorld, MAX_PAUSE_MS, REACTION_MS } from './world.ts'
 
-const MAX_PAUSE_MS = 5 * 60_000
 /** Two pauses can differ by less than this only because a kubelet looks at the runtime now and then. */
 const CLEAR_GROWTH_MS = 5_000
 

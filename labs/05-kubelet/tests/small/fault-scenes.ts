@@ -1,8 +1,8 @@
 /** Stage 7: the API server is away, and many faults come together. */
-import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
+import { playRandomStage } from './random-stage.ts'
 import { NODES, SYNC } from './sources.ts'
-import { DEFAULT_GRACE_MS, type DefineScene, EARLY_RESTART_MS, REACTION_MS } from './world.ts'
+import { type DefineScene, EARLY_RESTART_MS, REACTION_MS } from './world.ts'
 
 export function faultScenes(scene: DefineScene): Scene[] {
   return [
@@ -40,38 +40,16 @@ export function faultScenes(scene: DefineScene): Scene[] {
         await world.registered()
       },
     }),
-    scene('crashes, lags, a bad network and a runtime that fails', SYNC, {
+    scene('random faults and changes', SYNC, {
       scenario:
-        'Pods come and go, and containers exit. Messages are late or lost, calls of the runtime fail before or ' +
-        'after their work, and your kubelet is killed at times.',
+        'Pods come and go, and containers exit. The seed chooses a few kinds of fault of the API server, the runtime ' +
+        'and the machine, which may last for minutes.',
       rule:
-        'No container ever runs twice, or is stopped without a reason. When the faults are over, runtime and status ' +
-        'match the pods.',
-      seeds: 4,
-      async play(world, judge) {
-        const { random, runtime } = world
-        world.admitPods()
-        const pods = [world.addPod('first')]
-        const deleted: Stored<Pod>[] = []
-        runtime.failures = 0.1
-        runtime.onChange = () => random.chance(0.1) && world.crash()
-        world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
-        world.start()
-        for (let n = 1; n <= 6; n++) {
-          pods.push(world.addPod(`pod-${n}`, random.pick([['demo'], ['demo', 'demo']])))
-          await judge.run(random.below(10_000))
-          if (random.chance(0.5)) world.exit(random.pick(pods), 1)
-          if (random.chance(0.5)) continue
-          deleted.push(...pods.splice(random.below(pods.length), 1))
-          world.deletePod(deleted.at(-1)!, random.pick([0, 10]))
-        }
-        runtime.failures = 0
-        runtime.onChange = () => {}
-        world.disturb({})
-        await world.running(pods, 360_000)
-        for (const pod of deleted) await world.gone(pod, DEFAULT_GRACE_MS)
-        await world.registered()
-      },
+        'No container ever runs twice, or is stopped without a reason. Within 30 seconds after a fault, plus any pause ' +
+        'or grace period, runtime and status match the pods, and heartbeats arrive.',
+      seeds: 26,
+      isPlanned: true,
+      play: playRandomStage,
     }),
   ]
 }

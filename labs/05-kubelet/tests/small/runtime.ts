@@ -8,7 +8,7 @@
  * - All others run until they are stopped, and need 3 seconds after SIGTERM.
  */
 
-import type { Container } from '#kit/api/objects.ts'
+import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import { deepFreeze } from '#kit/deep-freeze.ts'
 import type { Runtime, RuntimeContainer, Sandbox } from '#kubelet/given/small/machine.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
@@ -34,13 +34,23 @@ export interface Listener {
   stops(sandbox: SceneSandbox, container: SceneContainer, graceSeconds: number): void
 }
 
+export const RUNTIME_CALLS: readonly (keyof Runtime)[] = [
+  'listSandboxes',
+  'runSandbox',
+  'removeSandbox',
+  'createContainer',
+  'startContainer',
+  'stopContainer',
+  'removeContainer',
+]
+
 const SHUTDOWN_MS = 3_000
 const KILLED = 137
 
 export class SceneRuntime {
   sandboxes: SceneSandbox[] = []
-  /** The share of calls that fail, before or after their work. */
-  failures = 0
+  /** Says whether a call fails, before or after its work. */
+  fails: (call: keyof Runtime, moment: 'before' | 'after') => boolean = () => false
   /** Meanwhile, each call fails. */
   isDown = false
   /** The latest call that has failed. */
@@ -87,6 +97,23 @@ export class SceneRuntime {
     this.sandboxes = []
   }
 
+  /** Leaves a sandbox whose container has exited just now, after so many restarts. */
+  addCrashed({ metadata, spec }: Stored<Pod>, restartCount: number): void {
+    const sandbox = this.#newSandbox(metadata.uid, metadata.name)
+    const [container] = spec!.containers
+    const nowMs = this.#world.clock.now()
+    const run = { state: 'exited', exitCode: 1, startedAtMs: nowMs, finishedAtMs: nowMs, restartCount } as const
+    const { name, image = '' } = container!
+    sandbox.containers.push({ id: `container-${++this.#ids}`, name, image, spec: container!, ...run })
+    this.sandboxes.push(sandbox)
+  }
+
+  #newSandbox(podUid: string, podName: string): SceneSandbox {
+    const number = ++this.#ids
+    const ip = `10.244.${1 + Math.floor(number / 250)}.${(number % 250) + 1}`
+    return { id: `sandbox-${number}`, podUid, podName, ip, isRunning: true, containers: [] }
+  }
+
   /** The runtime for one process of the kubelet. A call that has begun is finished, also if that process crashes. */
   seenBy(process: Process): Runtime {
     const { judge, random, clock } = this.#world
@@ -94,15 +121,15 @@ export class SceneRuntime {
     const call = async <T>(what: string, maxMs: number, work: () => T | Promise<T>): Promise<T> => {
       this.#world.countCall()
       const caller = judge.caller()
-      const maybeFail = () => {
-        const isFailing = this.isDown || (this.failures > 0 && random.chance(this.failures / 2))
-        if (isFailing) throw new Error('the runtime does not answer')
+      const name = RUNTIME_CALLS.find((each) => what.startsWith(each))!
+      const maybeFail = (moment: 'before' | 'after') => {
+        if (this.isDown || this.fails(name, moment)) throw new Error('the runtime does not answer')
       }
       const perform = async () => {
         await sleep(1 + random.below(maxMs))
-        maybeFail()
+        maybeFail('before')
         const result = await judge.actFor(caller, work)
-        maybeFail()
+        maybeFail('after')
         return result
       }
       const remember = (error: Error): never => {
@@ -143,13 +170,11 @@ export class SceneRuntime {
         ),
       runSandbox: ({ metadata: { name: podName, uid: podUid } }) =>
         call(`runSandbox for the pod ${podName}`, 200, () => {
-          const id = `sandbox-${++this.#ids}`
-          const ip = `10.244.1.${this.#ids + 1}`
-          const sandbox = { id, podUid, podName, ip, isRunning: true, containers: [] }
+          const sandbox = this.#newSandbox(podUid, podName)
           this.#listener.runsSandbox(sandbox)
           this.sandboxes.push(sandbox)
-          recordChange(`ran ${id} for the pod ${podName}`)
-          return id
+          recordChange(`ran ${sandbox.id} for the pod ${podName}`)
+          return sandbox.id
         }),
       removeSandbox: (id) =>
         call(`removeSandbox(${id})`, 100, () => {

@@ -12,7 +12,15 @@ import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { storeName } from '#simulators/api-server/store.ts'
 import { readyOf, renewTimeProblem, whyNotGone, whyNotRegistered, whyNotRunning, whyNotUnready } from './checks.ts'
-import { countProblem, deletionProblem, sandboxProblem, startProblem, stopProblem } from './rules.ts'
+import {
+  countProblem,
+  deletionProblem,
+  nodeProblem,
+  pauseProblem,
+  sandboxProblem,
+  startProblem,
+  stopProblem,
+} from './rules.ts'
 import { type SceneContainer, SceneRuntime } from './runtime.ts'
 
 export type Kubelet = (context: Context, machine: Machine) => Promise<void>
@@ -24,6 +32,7 @@ export const REACTION_MS = 30_000
 export const EARLY_RESTART_MS = 60_000
 /** A kubelet may give this grace period to the containers of a pod that is gone. */
 export const DEFAULT_GRACE_MS = 30_000
+export const MAX_PAUSE_MS = 300_000
 const MAX_HEARTBEAT_GAP_MS = 20_000
 
 export class KubeletWorld extends FakeCluster {
@@ -37,6 +46,11 @@ export class KubeletWorld extends FakeCluster {
   kubeletKills = 0
   /** The seconds that the kubelet gave each container to end, by its id. They are 0 if it was killed at once. */
   readonly graceGiven = new Map<string, number>()
+  /**
+   * The uids of pods that must not restart, and whose container was only created when the machine lost its power. A
+   * kubelet may start it anew, or take it for failed.
+   */
+  readonly cutShort = new Set<string>()
   /** Each container that was ever started, by "uid/name", oldest first. */
   readonly #runs = new Map<string, SceneContainer[]>()
 
@@ -54,7 +68,7 @@ export class KubeletWorld extends FakeCluster {
     this.runtime = new SceneRuntime(this, {
       runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),
       starts: (sandbox, container) => {
-        report(startProblem(this, sandbox, container))
+        report(startProblem(this, sandbox, container) ?? pauseProblem(this, sandbox, container))
         const earlier = this.runsOf(sandbox.podUid, container.name)
         this.#runs.set(`${sandbox.podUid}/${container.name}`, [...earlier, container])
       },
@@ -66,6 +80,7 @@ export class KubeletWorld extends FakeCluster {
     this.onChange<Pod>(resources.pods, (change) => {
       if (change.isYours) report(deletionProblem(this, change) ?? countProblem(this, change))
     })
+    this.onChange<Node>(resources.nodes, (change) => change.isYours && report(nodeProblem(change)))
   }
 
   override start(): void {
@@ -94,6 +109,20 @@ export class KubeletWorld extends FakeCluster {
     const containers = images.map((image, at) => ({ name: at === 0 ? 'main' : `side-${at}`, image }))
     const defaults = { nodeName: this.machine.name, restartPolicy: 'Always', terminationGracePeriodSeconds: 30 }
     return this.create<Pod>(resources.pods, key, { spec: { ...defaults, containers, ...spec } })
+  }
+
+  /** A pod whose container has crashed so often under an earlier process of the kubelet. */
+  addCrashLoop(key: string, restartCount: number): void {
+    this.judge.note(`the container of the pod ${key} has been restarted ${restartCount} times, and crashes again`)
+    this.runtime.addCrashed(this.addPod(key, ['crashing']), restartCount)
+  }
+
+  reboot(): void {
+    for (const { podUid, containers } of this.runtime.sandboxes) {
+      const isNever = this.podOf(podUid)?.spec?.restartPolicy === 'Never'
+      if (isNever && containers.some(({ state }) => state === 'created')) this.cutShort.add(podUid)
+    }
+    this.runtime.reboot()
   }
 
   /** With a grace period of 0, the object is removed by force. Otherwise it is only marked. */

@@ -3,7 +3,12 @@ import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { whyNotStarted } from '../../../../../labs/05-kubelet/tests/small/checks.ts'
 import { WORKERS } from '../../../../../labs/05-kubelet/tests/small/sources.ts'
-import { type DefineScene, type KubeletWorld, REACTION_MS } from '../../../../../labs/05-kubelet/tests/small/world.ts'
+import {
+  DEFAULT_GRACE_MS,
+  type DefineScene,
+  type KubeletWorld,
+  REACTION_MS,
+} from '../../../../../labs/05-kubelet/tests/small/world.ts'
 import { started, startWith } from './moves.ts'
 
 const SLOW_MS = 60_000
@@ -69,6 +74,18 @@ export function workerScenes(scene: DefineScene): Scene[] {
         for (const pod of [game, old]) world.deletePod(pod, 12)
         world.deletePod(lost, 0)
         await judge.run(5_000)
+      },
+    }),
+    scene('force cuts a long grace period short', WORKERS, {
+      scenario: 'A pod ignores SIGTERM, and is deleted with a grace period of an hour. Then it is removed by force.',
+      rule: 'An orphan does not wait for the worker that its pod had. That one may be busy for an hour.',
+      async play(world, judge) {
+        const pod = world.addPod('web', ['stubborn'])
+        await startWith(world, pod)
+        world.deletePod(pod, 3_600)
+        await judge.run(5_000)
+        world.deletePod(pod, 0)
+        await world.gone(pod, DEFAULT_GRACE_MS)
       },
     }),
     scene('a worker that has failed is not the last one', WORKERS, {
