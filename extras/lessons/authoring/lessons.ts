@@ -13,7 +13,7 @@ import { type Box, type Chip, isWire, type PictureElement } from '../engine/pict
 import {
   type ChapterProgram,
   type Component,
-  failingSeed,
+  fails,
   findScene,
   type LessonRun,
   playLesson,
@@ -156,9 +156,9 @@ async function checkBrokenScenes(
 ): Promise<string[]> {
   const problems: string[] = []
   for (const title of lesson.breaks) {
-    if (await failingSeed(findScene(program, earlier, title))) problems.push(`"${title}" fails before the lesson, too.`)
+    if (await fails(findScene(program, earlier, title))) problems.push(`"${title}" fails before the lesson, too.`)
     const scene = { ...findScene(program, own, title), seeds: SEEDS_TO_BREAK }
-    if (!(await failingSeed(scene))) problems.push(`It does not break "${title}".`)
+    if (!(await fails(scene))) problems.push(`It does not break "${title}".`)
   }
   return problems
 }

@@ -9,8 +9,10 @@ import type { Probe } from '#course/diagnostics/probe.ts'
 import type { Remark } from '#course/diagnostics/remark.ts'
 import { whatHappenedInstead } from '#course/diagnostics/what-happened.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { tellStory } from '#simulation/faults/story.ts'
 import { Judge, type SimulatedTime } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
+import { type FailedRun, shorten } from '#simulation/judge/shorten.ts'
 import type { TimelineEntry } from '#simulation/judge/timeline.ts'
 import { seeds } from '#simulators/random.ts'
 import type { Lesson } from './lesson.ts'
@@ -50,6 +52,8 @@ export interface Failure {
   readonly isThrownThere?: boolean
   /** If no line is to blame: what the code has done. */
   readonly instead?: readonly Remark[]
+  /** In a random stage: the faults and changes that have led to it, a sentence for each. */
+  readonly story?: readonly string[]
 }
 
 export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
@@ -78,7 +82,7 @@ const MAX_TIMELINE_ENTRIES = 1_000
 /** The learner's frames lie below those of the client. */
 const STACK_DEPTH = 30
 
-/** @param onScene is called before each scene, as a sign of life */
+/** @param onScene is called before each run of a scene, as a sign of life */
 export async function playLesson(
   program: ChapterProgram,
   lesson: Lesson,
@@ -89,29 +93,37 @@ export async function playLesson(
     throw new Error(`Your file must export the function ${program.entry}.`)
   }
   const [own, ...others] = demandedScenes(program, lesson, component)
-  const record = async (scene: Scene, seed: number) => ({
-    ...(await recordScene(program, lesson, component, scene, seed)),
-    sceneCount: others.length + 1,
-  })
-  onScene?.(own!.title)
-  const run = await record(own!, 1)
+  const record = async (scene: Scene, judge: Judge) => {
+    onScene?.(scene.title)
+    return { ...(await recordScene(program, lesson, component, scene, judge)), sceneCount: others.length + 1 }
+  }
+  const run = await record(own!, Judge.ofSeed(1))
   if (run.failure) return run
   for (const scene of own!.seeds ? [own!, ...others] : others) {
-    onScene?.(scene.title)
-    const seed = await failingSeed(scene, component.probe)
-    if (seed === undefined) continue
-    onScene?.(scene.title)
-    return record(scene, seed)
+    const play = (judge: Judge) => {
+      onScene?.(scene.title)
+      return errorOf(scene, judge, component.probe)
+    }
+    const failed = await firstFailure(scene, play)
+    if (!failed) continue
+    const { judge } = await shorten(failed, play)
+    return record(scene, judge.replayOf(judge.onlySteps))
   }
   const allFaults = lesson.isLast ? others.findLast((scene) => scene.seeds) : undefined
-  if (!allFaults) return run
-  onScene?.(allFaults.title)
-  return { ...run, allFaults: await record(allFaults, 1) }
+  return allFaults ? { ...run, allFaults: await record(allFaults, Judge.ofSeed(1)) } : run
 }
 
-/** The first seed with which the scene fails. */
-export async function failingSeed(scene: Scene, probe?: Probe): Promise<number | undefined> {
-  for (const seed of seeds(scene.seeds ?? 1)) if (await errorOf(scene, Judge.ofSeed(seed), probe)) return seed
+/** Whether the scene fails with one of its seeds. */
+export async function fails(scene: Scene): Promise<boolean> {
+  return (await firstFailure(scene, (judge) => errorOf(scene, judge, undefined))) !== undefined
+}
+
+async function firstFailure(scene: Scene, play: (judge: Judge) => Promise<unknown>): Promise<FailedRun | undefined> {
+  for (const seed of seeds(scene.seeds ?? 1)) {
+    const judge = Judge.ofSeed(seed)
+    const error = await play(judge)
+    if (error) return { judge, error }
+  }
   return undefined
 }
 
@@ -151,9 +163,8 @@ async function recordScene(
   { shows }: Lesson,
   component: Component,
   scene: Scene,
-  seed: number,
+  judge: Judge,
 ): Promise<Omit<LessonRun, 'sceneCount'>> {
-  const judge = Judge.ofSeed(seed)
   let frames: Frame[] = []
   let lastText = ''
   let lastWorld: SimulatedTime | undefined
@@ -209,5 +220,6 @@ function failureOf(judge: Judge, error: Error, component: Component): Failure {
     lines,
     isThrownThere: !problem?.caller,
     instead: lines.length > 0 ? [] : whatHappenedInstead(judge, component),
+    story: tellStory(judge.playedSteps).map((line) => line.trim()),
   }
 }

@@ -17,7 +17,7 @@ export interface Loader {
   readonly linesIn: Component['linesIn']
 }
 
-/** @param onScene is called before each scene, as a sign of life */
+/** @param onScene is called before each run of a scene, as a sign of life */
 export async function playText(
   program: ChapterProgram,
   lesson: Lesson,

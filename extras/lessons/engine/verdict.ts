@@ -71,6 +71,7 @@ export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Lesso
       ...(isOtherScene
         ? [{ text: `The scene of this lesson goes well, but this other scene fails: ${scenario}` }]
         : []),
+      ...(failure.story?.length ? [{ text: `What has led to it: ${failure.story.join(' ')}` }] : []),
     ],
     background: [...(isOtherScene ? [] : [{ text: scenario }]), { text: purpose }],
     marks: { lines, label: failure.isThrownThere ? 'the error came from here' : 'this broke the rule' },

@@ -97,7 +97,7 @@ export class Judge {
   }
 
   /** A judge for the same run, with only these of its planned steps. */
-  replayOf(steps: readonly number[]): Judge {
+  replayOf(steps: readonly number[] | undefined): Judge {
     return new Judge(this.seed, this.round, steps)
   }
 
