@@ -1464,3 +1464,32 @@
   file: minimal-update.ts
   find: "present[chain]?.includes(rule)"
   replace: "BUILT_IN_CHAINS.some((other) => present[other]?.includes(rule))"
+- step: "6.14"
+  name: waits-for-quiet
+  caughtBy: the rules stay right under random faults
+  hint: stage 6
+  mistake: Rules are written only after two seconds without a change, so one busy Service holds up all others.
+  file: small-proxy.ts
+  find: "    const text = JSON.stringify(rules)\n"
+  replace: "    const text = JSON.stringify(rules)\n    const seen = pass as { text?: string; atMs?: number }\n    if (seen.text !== text) Object.assign(seen, { text, atMs: seen.text ? clock.now() : 0 })\n    if (clock.now() < seen.atMs! + 2_000) return\n"
+- step: "6.14"
+  name: failed-save-is-empty
+  caughtBy: the rules stay right under random faults
+  mistake: A call of save that fails counts as an empty kernel, so the jumps pile up.
+  file: small-proxy.ts
+  find: "await iptables.save()"
+  replace: "await iptables.save().catch(() => '')"
+- step: "6.14"
+  name: pause-without-limit
+  caughtBy: the rules stay right under random faults
+  mistake: The pause after a failed write doubles without a limit, so the rules stay wrong long after a long failure.
+  file: small-proxy.ts
+  find: "    await write(rules, iptables)\n"
+  replace: "    const retry = pass as { pauseMs?: number; atMs?: number }\n    if (clock.now() < (retry.atMs ?? 0)) return\n    retry.pauseMs = 2 * (retry.pauseMs ?? 500)\n    retry.atMs = clock.now() + retry.pauseMs\n    await write(rules, iptables)\n    Object.assign(retry, { pauseMs: 500, atMs: 0 })\n"
+- step: "6.14"
+  name: remembers-cluster-ip
+  caughtBy: the rules stay right under random faults
+  mistake: The address of a Service is remembered by its name, so a new Service with that name gets the old address.
+  file: small-proxy.ts
+  find: "      await loop.attempt(what, async () => addRules(rules, service, slices()))"
+  replace: "      const ips = pass as unknown as Record<string, string | undefined>\n      ips[what] ??= service.spec?.clusterIP\n      const remembered = { ...service, spec: { ...service.spec, clusterIP: ips[what] } }\n      await loop.attempt(what, async () => addRules(rules, remembered, slices()))"

@@ -389,6 +389,8 @@ steps:
     points: 30
     hours: 4.5
     whole: true
+    changed:
+      2.2.0: A new stage has random faults. `save` can fail, failures can last for minutes, and changes may never pause.
     files: [small-proxy.ts]
     size: { functions: 1, lines: 98 }
     tests: [tests/step-14-small-proxy.test.ts]
@@ -446,3 +448,13 @@ steps:
         recipe: >-
           Build each Service's rules in a `try`. Throw for a port outside 1 to 65535, for a protocol other than TCP and
           UDP, and if `parseIp` gives no IPv4 address. Read each list with `?? []`, and the labels with `?.`.
+      stage 6:
+        question: >-
+          Read the faults under "What has led to it". What did your proxy assume when the call failed, or while the
+          changes went on?
+        plan: >-
+          A call that has failed tells you nothing about the kernel, so begin the whole write again. Never wait for the
+          changes to pause, and remember nothing about a Service from one pass to the next.
+        recipe: >-
+          Compute all rules from the caches in each pass. If `save` or `restore` throws, end the pass, and forget what you
+          have written. The next pass then tries again. If you pause after a failure, keep the pause below a minute.

@@ -15,6 +15,7 @@ import { stagesOf as proxyStages } from '../../labs/06-kube-proxy/tests/small-sc
 import { runControllers } from './df213787/other-controllers.ts'
 import { runKubelet } from './df213787/other-kubelet.ts'
 import { runProxy } from './df213787/other-proxy.ts'
+import { withSampledSeeds } from './sampled-seeds.ts'
 
 const OWNER_IS_GONE = 'A pod or slice whose owner is gone is deleted'
 const PRECONDITION = '{ preconditions: { uid } }'
@@ -47,7 +48,7 @@ describe('the released kubelet', () =>
   }))
 
 describe('the released proxy', () =>
-  testReleased(proxyStages(runProxy), {
+  testReleased(withSampledSeeds(proxyStages(runProxy)), {
     'the chain KUBE-SERVICES shows that the proxy runs': 'Name a chain of yours in `nat` KUBE-SERVICES',
     'a port without a name has the empty name': "No name is the same as ''",
     'a bad port harms no other Service': NO_SENSE,

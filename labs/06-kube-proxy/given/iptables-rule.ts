@@ -5,6 +5,7 @@
  * it, so that a rule the simulator does not understand is never taken for one that does nothing. `iptables-checks.ts`
  * checks the values in a rule, and its place.
  */
+import { memoize } from '#kit/memoize.ts'
 import { RuleWords } from './rule-words.ts'
 
 /** One condition. All of a rule's conditions must hold. */
@@ -64,7 +65,10 @@ const INSTEAD: Readonly<Record<string, string>> = {
   '--goto': '-j',
 }
 
-export function parseRule(text: string): ParsedRule {
+/** A proxy writes the same rules again and again, so the results are remembered. */
+export const parseRule: (text: string) => ParsedRule = memoize(parse)
+
+function parse(text: string): ParsedRule {
   const words = new RuleWords(text)
   const matches: Match[] = []
   const modules = new Set<string>()

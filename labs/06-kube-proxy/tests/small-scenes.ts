@@ -2,6 +2,7 @@
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { RULE_OF_SIGNAL, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { playRandomRun } from './small/random-run.ts'
 import { CHANGE_MS, type KubeProxy, notReady, ProxyWorld } from './small-world.ts'
 
 const VIRTUAL_IPS = 'Kubernetes documentation "Virtual IPs and Service Proxies"'
@@ -610,6 +611,20 @@ export function stagesOf(proxy: KubeProxy): Stages {
             world.addService('odd', '10.96.0.20')
             world.setSlice('odd-1', [`${C} --no-such-option ${C}`])
           }),
+      }),
+    ],
+
+    'random faults': [
+      scene('the rules stay right under random faults', PROXIER, {
+        scenario:
+          'Three Services and their slices change. Meanwhile, events are late, the API server is away, your proxy ' +
+          'is killed, calls of iptables fail or are slow, and rules vanish.',
+        rule:
+          'No write disturbs a connection, and rules do not pile up. The rules follow each change within ten ' +
+          'seconds, also while other changes go on. After a failure or a loss of rules, they are right within a minute.',
+        seeds: 33,
+        isPlanned: true,
+        play: playRandomRun,
       }),
     ],
   }

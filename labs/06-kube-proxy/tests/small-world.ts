@@ -8,7 +8,7 @@ import type { EndpointPort, EndpointSlice, Service, ServicePort } from '#kit/api
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { describeError } from '#kit/contracts/log.ts'
-import { BUILT_IN_CHAINS, NO_RULES, type Rules, TABLE_NAMES } from '#kit/contracts/proxy-rules.ts'
+import { BUILT_IN_CHAINS, NO_RULES, type Rules, TABLE_NAMES, type TableName } from '#kit/contracts/proxy-rules.ts'
 import { KERNEL_CHAINS } from '#proxy/given/iptables-checks.ts'
 import { restoreInto } from '#proxy/given/iptables-restore.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
@@ -28,6 +28,14 @@ export type Connection = Partial<Packet> & Pick<Packet, 'destination'>
 /** An address alone stands for a ready endpoint. */
 export type Endpoint = string | EndpointSlice['endpoints'][number]
 
+/** What goes wrong with the calls of iptables. Each function is asked once for each call. */
+export interface IptablesTrouble {
+  delayMs?: () => number
+  failsSave?: () => boolean
+  /** How many tables a call of `restore` applies before it fails. Undefined if it does not fail. */
+  tablesBeforeFailure?: () => number | undefined
+}
+
 /** The guide gives a proxy ten seconds to notice a change. Its requests and its write take some more time. */
 export const CHANGE_MS = 11_000
 /** Where a packet can end, besides at the address of a pod. */
@@ -41,6 +49,7 @@ const CLIENT_IP = '10.244.1.99'
 const NODE_IP = '10.244.0.11'
 const FOREIGN_JUMP = '-j NODE'
 const FOREIGN_RULE = '-d 192.0.2.1 -p tcp --dport 10250 -j DNAT --to-destination 192.0.2.2:20250'
+const ADDED_FOREIGN_RULE = '-d 192.0.2.7 -j ACCEPT'
 /** A node has these rules before any proxy runs. */
 const FIRST_RULES = restoreInto(
   NO_RULES,
@@ -58,9 +67,13 @@ export class ProxyWorld extends FakeCluster {
   failuresAfterFirstTable = 0
   /** How many calls of `restore` have succeeded. */
   writes = 0
+  readonly trouble: IptablesTrouble = {}
   readonly #kernel = new MemoryIptables()
   readonly #iptables = simulatedIptables(this.#kernel)
   #refusal: string | undefined
+  /** Most calls of a long run repeat the one before. These two fields save the kernel's work for them. */
+  #lastSave: { readonly rules: Rules; readonly text: string } | undefined
+  #restoreWithoutEffect: { readonly rules: Rules; readonly text: string } | undefined
   #lastRestore: { readonly text: string; readonly atMs: number } | undefined
 
   constructor(judge: Judge, proxy: KubeProxy) {
@@ -122,7 +135,7 @@ export class ProxyWorld extends FakeCluster {
   /** Another program adds a rule to each of the kernel's chains. Returns a check that all of them are still there. */
   addForeignRules(): Check {
     this.judge.note('another program adds a rule to each of the kernel’s chains')
-    const rule = '-d 192.0.2.7 -j ACCEPT'
+    const rule = ADDED_FOREIGN_RULE
     const places = TABLE_NAMES.flatMap((table) => KERNEL_CHAINS[table].map((chain) => ({ table, chain })))
     for (const { table, chain } of places) {
       this.#kernel.rules = restoreInto(this.rules, `*${table}\n-A ${chain} ${rule}\nCOMMIT\n`)
@@ -158,6 +171,33 @@ export class ProxyWorld extends FakeCluster {
     this.#kernel.rules = { ...this.rules, [table]: chains }
   }
 
+  /** The rules of this chain that belong to no other program. */
+  yourRules(table: TableName, chain: string): string[] {
+    const foreign = [FOREIGN_JUMP, FOREIGN_RULE, ADDED_FOREIGN_RULE]
+    return (this.rules[table][chain] ?? []).filter((rule) => !foreign.includes(rule))
+  }
+
+  loseTheseRules(table: TableName, chain: string, lost: readonly string[]): void {
+    if (lost.length === 0) return
+    this.judge.note(`the chain ${chain} of the table ${table} loses ${lost.length} of your rules`)
+    const kept = this.rules[table][chain]!.filter((rule) => !lost.includes(rule))
+    this.#kernel.rules = { ...this.rules, [table]: { ...this.rules[table], [chain]: kept } }
+  }
+
+  /** The proxy's chains and rules go, and those of other programs stay. */
+  loseTable(table: TableName): void {
+    this.judge.note(`the table ${table} loses all your chains and rules`)
+    const chains = Object.entries(this.rules[table])
+      .filter(([chain]) => BUILT_IN_CHAINS.includes(chain) || chain in FIRST_RULES[table])
+      .map(([chain, rules]) => [chain, rules.filter((rule) => !this.yourRules(table, chain).includes(rule))])
+    this.#kernel.rules = { ...this.rules, [table]: Object.fromEntries(chains) }
+  }
+
+  /** Each place at which the connection can end: "address:port", "rejected" or "untouched". */
+  endsOf(connection: Connection): string[] {
+    return [...this.#sharesOf(connection).keys()]
+  }
+
   /** @param wanted "address:port" of each pod, which get equal shares; "untouched" if no rule should match */
   leadsTo(connection: Connection, wanted: readonly string[] | 'rejected' | 'untouched'): Check {
     const { destination, port = 80, protocol = 'tcp', from } = connection
@@ -175,12 +215,23 @@ export class ProxyWorld extends FakeCluster {
     }
   }
 
-  /** @param count how many rules the kernel has had for the same Service */
+  /** @param count how many rules the kernel has had for the same objects */
   hasAtMost(count: number): Check {
     return () => {
       if (this.ruleCount <= count) return undefined
-      return `The kernel has ${this.ruleCount} rules. For the same Service, it had ${count}.`
+      return `The kernel has ${this.ruleCount} rules. For the same objects, it had ${count}.${this.#describeRepeatedRule()}`
     }
+  }
+
+  #describeRepeatedRule(): string {
+    for (const table of TABLE_NAMES) {
+      for (const chain of KERNEL_CHAINS[table]) {
+        const rules = this.rules[table][chain] ?? []
+        const repeated = rules.find((rule, at) => rules.indexOf(rule) < at)
+        if (repeated) return ` The chain ${chain} of the table ${table} has "${repeated}" more than once.`
+      }
+    }
+    return ''
   }
 
   /** Writes into the timeline where a pod's connections to this address end now. */
@@ -237,16 +288,33 @@ export class ProxyWorld extends FakeCluster {
   #iptablesOf(process: Process): Iptables {
     const slowly = async <T>(work: () => Promise<T>) => {
       this.countCall()
-      await process.sleep(1 + this.random.below(50))
+      await process.sleep(1 + this.random.below(50) + (this.trouble.delayMs?.() ?? 0))
       return work()
     }
     return {
-      save: () => slowly(() => this.#iptables.save()),
+      save: () => slowly(() => this.#save()),
       restore: (text) => {
         const caller = this.judge.caller()
         return slowly(() => this.#restore(text, caller))
       },
     }
+  }
+
+  async #save(): Promise<string> {
+    if (this.trouble.failsSave?.()) {
+      this.judge.record('your call of save fails')
+      throw new Error('Another program holds the lock of iptables.')
+    }
+    const { rules } = this
+    if (this.#lastSave?.rules !== rules) this.#lastSave = { rules, text: await this.#iptables.save() }
+    return this.#lastSave.text
+  }
+
+  async #apply(text: string): Promise<void> {
+    const { rules } = this
+    if (this.#restoreWithoutEffect?.rules === rules && this.#restoreWithoutEffect.text === text) return
+    await this.#iptables.restore(text)
+    if (JSON.stringify(this.rules) === JSON.stringify(rules)) this.#restoreWithoutEffect = { rules: this.rules, text }
   }
 
   async #restore(text: string, caller: Caller): Promise<void> {
@@ -257,7 +325,12 @@ export class ProxyWorld extends FakeCluster {
         await this.#iptables.restore(tablesOf(text)[0] ?? '')
         throw new Error('It has applied the first table. Then another program took the lock of iptables.')
       }
-      await this.#iptables.restore(text)
+      const tables = this.trouble.tablesBeforeFailure?.()
+      if (tables !== undefined) {
+        if (tables > 0) await this.#apply(tablesOf(text).slice(0, tables).join(''))
+        throw new Error(`It was killed after ${tables} of your tables.`)
+      }
+      await this.#apply(text)
     } catch (error) {
       this.#refusal = describeError(error)
       this.judge.record(`iptables-restore has refused your rules: ${this.#refusal}`)

@@ -276,6 +276,13 @@ rewrite:
   - wrong: remembers a write before it has succeeded
     edits: [["written = undefined", "written = { text, atMs: clock.now() }"]]
     fails: refused
+  - wrong: takes a failed save for an empty kernel
+    edits: [["await iptables.save()", "await iptables.save().catch(() => '')"]]
+    fails: The kernel has \d+ rules
+  - wrong: waits until the changes pause
+    edits:
+      - ["let written:", "let seen = { text: '', atMs: 0 }\n  let written:"]
+      - ["if (written?.text === text &&", "if (text !== seen.text) seen = { text, atMs: clock.now() }\n    if (written && clock.now() < seen.atMs + 600) return\n    if (written?.text === text &&"]
   - wrong: trusts its memory for 12 seconds
     edits: [["REWRITE_MS = 10_000", "REWRITE_MS = 12_000"]]
     fails: '10.96.0.10:80: 100% meet no rule'

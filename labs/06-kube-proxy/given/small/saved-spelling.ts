@@ -6,6 +6,7 @@
  * Source: the output of iptables-save 1.8.9.
  */
 import { formatIp, parseCidr } from '#kit/api/ip-address.ts'
+import { memoize } from '#kit/memoize.ts'
 import { LONG_OPTIONS, type Match, parseRule, type Target } from '../iptables-rule.ts'
 import { withSingleSpaces } from '../rule-words.ts'
 
@@ -17,7 +18,9 @@ const ALL_BITS = 0xffff_ffff
 const CERTAIN = 2 ** 31
 
 /** @param rule one that the kernel has accepted, without `-A CHAIN` */
-export function asSaved(rule: string): string {
+export const asSaved: (rule: string) => string = memoize(spellRule)
+
+function spellRule(rule: string): string {
   const { matches, target } = parseRule(rule)
   const protocol = matches.find((match) => match.kind === 'protocol')?.protocol
   /** The words of each module, in the order in which the rule first uses it. */

@@ -66,6 +66,38 @@ export function writeScenes(scene: DefineScene): Scene[] {
         await expectPods(world, WEB, [`${B}:8080`], 1, AT_ONCE_MS)
       },
     }),
+    scene('the changes never pause', SOURCE, {
+      scenario: 'The pod of another Service is replaced twice a second. Meanwhile, the pod of web is replaced, too.',
+      rule: 'Write each change at once, also while other changes go on.',
+      async play(world, judge) {
+        world.addService('busy', '10.96.0.20')
+        await serve(world, [A], 0)
+        judge.note('from now on, the pod of the Service busy is replaced twice a second')
+        function replaceBusyPod(count: number): void {
+          world.setSlice('busy-1', [`10.244.4.${count}`])
+          world.clock.setTimer(500, () => replaceBusyPod(count + 1))
+        }
+        replaceBusyPod(1)
+        await judge.run(2_000)
+        replacePod(world)
+        await expectPods(world, WEB, [`${B}:8080`], 1, AT_ONCE_MS)
+      },
+    }),
+    scene("the kernel's rules cannot be read", SOURCE, {
+      scenario: 'For two minutes, each call of save fails. In that time, a pod is replaced.',
+      rule: 'If save fails, you do not know which jumps the kernel has. Write nothing, and try again in the next pass.',
+      async play(world, judge) {
+        await serve(world, [A], 0)
+        judge.always(world.hasAtMost(world.ruleCount))
+        judge.note('each call of save fails')
+        world.trouble.failsSave = () => true
+        replacePod(world)
+        await judge.run(120_000)
+        judge.note('save works again')
+        delete world.trouble.failsSave
+        await expectPods(world, WEB, [`${B}:8080`], 1, AT_ONCE_MS)
+      },
+    }),
     scene('a Service grows, and then a pod is replaced', SOURCE, {
       scenario: 'The Service gets a second pod. A little later, its first pod is replaced by a third one.',
       rule: 'Each change of the pods reaches the rules at once.',
