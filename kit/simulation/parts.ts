@@ -43,6 +43,7 @@ import { Refusals } from './refusals.ts'
 import { seededEntropy, seededEntropyBySubject, seededRandom } from './seeded-entropy.ts'
 import { startSmallApiServer } from './small/api-server.ts'
 import { SmallEtcd } from './small/etcd.ts'
+import { OpenWrites } from './small/open-writes.ts'
 import { SMALL_CODE, type SmallCode, smallPrograms } from './small/programs.ts'
 
 export interface ClusterOptions {
@@ -237,7 +238,8 @@ export class ClusterWiring {
       this.server = undefined
     })
     if (etcd instanceof SmallEtcd) {
-      this.server = await startSmallApiServer(options, etcd.storeFor(process), this.#smallCode.startApiServer)
+      const { startApiServer: start } = this.#smallCode
+      this.server = await startSmallApiServer(options, etcd.storeFor(process), start, new OpenWrites(this.loop))
       return
     }
     const store = await process.receive(etcd.connect())

@@ -122,7 +122,7 @@ class Player {
     const cluster = this.#cluster
     if (!cluster.isReady) this.#fail(clusterWorks, 'The nodes have not become ready, although there was no fault')
     await applyManifest(cluster, this.#options.manifest)
-    const { clusterIP } = cluster.get<Service>(resources.services, SHOP.name)?.spec ?? {}
+    const { clusterIP } = (await cluster.client.get<Service>(resources.services, SHOP)).spec ?? {}
     const route = { name: SHOP.name, url: `http://${clusterIP}/`, expect: SHOP_NAME, everyMs: BEAT_MS }
     const traffic = new Traffic(cluster, [route], (sample) => {
       if (!sample.ok) this.#lastRefusal = sample
