@@ -3109,3 +3109,99 @@
   file: nodes/eviction.ts
   find: "times.push(seenMs +"
   replace: "times.push((taint.timeAdded ? Date.parse(taint.timeAdded) : seenMs) +"
+- step: "4.18"
+  name: pod-without-annotations
+  mistake: Copies only the labels and the spec of the template.
+  caughtBy: the annotations of its template
+  file: small-controllers.ts
+  find: "annotations: template?.metadata?.annotations,"
+  replace: ""
+- step: "4.18"
+  name: silence-includes-the-outage
+  mistake: Times the silence with its clock, and does not begin again after an outage.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  const since = new Map<string, number>()"
+  find: "if (misses >= MAX_MISSES)"
+  replace: "if (!since.has(name + renewTime)) since.set(name + renewTime, clock.now())\n      if (clock.now() - since.get(name + renewTime)! >= 40_000)"
+- step: "4.18"
+  name: evicts-a-node-once
+  mistake: Remembers that it has emptied a node, so the node cannot die again.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  const emptied = new Set<string>()"
+  find: "if (misses >= MAX_MISSES) await giveUp(node)"
+  replace: "if (misses < MAX_MISSES || emptied.has(name)) return\n      await giveUp(node)\n      if (!isReady(node) && !pods().some((pod) => pod.spec?.nodeName === name && isActive(pod))) emptied.add(name)"
+- step: "4.18"
+  name: trusts-late-heartbeats
+  mistake: Checks that the API server answers, but reads the heartbeats in a cache.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  const cachedLeases = await loop.cache<Lease>(resources.leases)"
+  find: "const leases = await client.list<Lease>(resources.leases, NODE_LEASES)"
+  replace: "await client.list(resources.leases, NODE_LEASES)\n    const leases = { items: cachedLeases() }"
+- step: "4.18"
+  name: heartbeat-must-rise
+  mistake: Takes only a later time for a heartbeat, although a clock can be set back.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  prepare:
+    - find: "{ renewTime, misses })"
+      replace: "{ renewTime: misses > 0 ? last?.renewTime : renewTime, misses })"
+  find: "last.renewTime === renewTime"
+  replace: "(renewTime ?? '') <= (last.renewTime ?? '')"
+- step: "4.18"
+  name: timeout-means-not-stored
+  mistake: Creates a pod again after a 504, which it takes for a refusal.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  find: "count++) await createPod(set)"
+  replace: "count++) await createPod(set).catch((error) => { if (error.code !== 504) throw error; count-- })"
+- step: "4.18"
+  name: waits-for-quiet
+  mistake: Puts off all slices while any pod or Service keeps changing.
+  caughtBy: under random faults
+  file: small-controllers.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  let quiet = { key: '', sinceMs: 0 }"
+  find: "await each(services(), syncService)"
+  replace: "const key = [...pods(), ...services()].map(({ metadata }) => metadata.resourceVersion).join()\n    if (key !== quiet.key) quiet = { key, sinceMs: clock.now() }\n    if (clock.now() - quiet.sinceMs >= 2_000) await each(services(), syncService)"
+- step: "4.20"
+  name: scales-with-a-blind-patch
+  mistake: Scales without a precondition, so a request that arrives late undoes newer ones.
+  caughtBy: under random faults
+  file: small-deployments.ts
+  find: "client.update(resources.replicaSets, { ...set, spec })"
+  replace: "client.patch(resources.replicaSets, set.metadata, 'application/merge-patch+json', { spec: { replicas: spec.replicas } })"
+- step: "4.20"
+  name: backs-off-without-a-limit
+  mistake: Doubles its pause after each failure, so it sleeps long after a long fault.
+  caughtBy: under random faults
+  file: small-deployments.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  const retries = new Map<string, { atMs: number; pauseMs: number }>()"
+  find: "await loop.attempt(objectKey(deployment), () => syncDeployment(deployment))"
+  replace: |-
+    const key = objectKey(deployment)
+          const { atMs = 0, pauseMs = 1_000 } = retries.get(key) ?? {}
+          if (context.clock.now() < atMs) continue
+          if (await loop.attempt(key, () => syncDeployment(deployment))) retries.delete(key)
+          else retries.set(key, { atMs: context.clock.now() + pauseMs, pauseMs: pauseMs * 2 })
+- step: "4.20"
+  name: creates-each-name-once
+  mistake: Remembers the ReplicaSets that it has created, although their names can be needed again.
+  caughtBy: under random faults
+  file: small-deployments.ts
+  prepare:
+    - find: "const loop = createControlLoop(context)"
+      replace: "const loop = createControlLoop(context)\n  const created = new Set<string>()"
+  find: "await client.create(resources.replicaSets, replicaSetFor(deployment))"
+  replace: "const set = replicaSetFor(deployment)\n      if (created.has(deployment.metadata.uid + objectKey(set))) return\n      await client.create(resources.replicaSets, set)\n      created.add(deployment.metadata.uid + objectKey(set))"

@@ -754,6 +754,9 @@ steps:
       2.1.0: >-
         The tests' API server now fills in defaults and validates, as a cluster does. So a stored slice or status can
         differ from what you have sent. Compare them with `hasFields`.
+      2.2.0: >-
+        A pod gets the annotations of its template. After an outage of the API server, each node gets its full time
+        again. A new last stage checks all invariants under long, repeated and combined faults.
     hints:
       stage 1:
         question: >-
@@ -779,10 +782,11 @@ steps:
           The clock of a node may be wrong, and your own connection may be broken. What can you still be sure of?
         plan: >-
           Compare each Lease with the one that you saw before, not with your clock. Count only silence that you have
-          really observed.
+          really observed, and begin again after an outage.
         recipe: >-
           In a loop of its own: every 5 seconds list the Leases, and count for each node the lists in a row with the
-          same `renewTime`; from 8 on, set Ready to Unknown and delete its active pods.
+          same `renewTime`; from 8 on, set Ready to Unknown and delete its active pods. If a list fails, forget all
+          counts.
       stage 4:
         question: >-
           Ask of every write: what happens if the cache is 10 seconds old, and I send this again?
@@ -808,6 +812,12 @@ steps:
         plan: >-
           Let no write depend on your memory of an earlier one. A node that is Unknown already may still have pods to
           delete.
+      stage 7:
+        question: >-
+          The report lists the few faults and changes that matter. What did your code believe after the last of them?
+        plan: >-
+          Look for something that you remember, or take from a cache, and that is no longer true. A node can die again, a
+          name can belong to a new object, and a request that has failed can still arrive.
   - id: "4.19"
     title: An operator of your own
     points: 40
@@ -885,7 +895,7 @@ steps:
   - id: "4.20"
     title: A whole Deployment controller
     points: 15
-    hours: 2.5
+    hours: 3
     star: true
     whole: true
     encore: true
@@ -895,6 +905,9 @@ steps:
     changed:
       2.1.0: >-
         The tests' API server now leaves out counts of 0, as a cluster does. So compare a status with `hasFields`.
+      2.2.0: >-
+        A request can arrive after its error, so scale a ReplicaSet only in the version that you have read. A new last
+        stage checks all invariants under long, repeated and combined faults.
     hints:
       stage 1:
         question: >-
@@ -924,3 +937,9 @@ steps:
         recipe: >-
           `list` the ReplicaSets before you scale. Update the status, unless `hasFields`. If no cached Deployment has
           the owner's uid, `get` it, and delete the ReplicaSet unless it has that uid.
+      stage 4:
+        question: >-
+          The report lists the few faults and changes that matter. What had changed between your read and your write?
+        plan: >-
+          Compute each number anew from the ReplicaSets as they are stored, also if it is lower than before. Write it with
+          `update`, so that the API server refuses a request that a newer one has overtaken.

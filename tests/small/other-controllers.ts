@@ -61,7 +61,9 @@ export async function runControllers({ client, clock, log, signal }: Context): P
         port: Number(targetPort) || named(targetPort),
       }))
       const wanted = { endpoints: pods.map(({ status }) => ({ addresses: [status!.podIP!] })), ports }
-      const slice = slices.find((each) => controllerOf(each)?.uid === uid)
+      // A creation that arrives late makes a second slice.
+      const [slice, ...twins] = slices.filter((each) => controllerOf(each)?.uid === uid)
+      for (const twin of twins) await remove(resources.endpointSlices, twin)
       const metadata = { ...childOf(resources.services, service), labels: { 'kubernetes.io/service-name': name } }
       if (!slice)
         await client.create(resources.endpointSlices, { metadata, addressType: 'IPv4', ...wanted }).catch(report)
@@ -71,14 +73,20 @@ export async function runControllers({ client, clock, log, signal }: Context): P
     }
   }
 
-  const firstSeenMs = new Map<string, number>()
+  const heartbeats = new Map<string, { renewTime: string | undefined; seenMs: number }>()
   async function nodes(): Promise<void> {
-    const leases = await all<Lease>(resources.leases)
+    const leases = await all<Lease>(resources.leases).catch((error: unknown) => {
+      heartbeats.clear()
+      throw error
+    })
+    const listedMs = clock.now()
     for (const node of await all<Node>(resources.nodes)) {
       const { name } = node.metadata
-      const heartbeat = `${name} ${leases.find(({ metadata }) => metadata.name === name)?.spec?.renewTime}`
-      if (!firstSeenMs.has(heartbeat)) firstSeenMs.set(heartbeat, clock.now())
-      if (clock.now() - firstSeenMs.get(heartbeat)! < 60_000) continue
+      const renewTime = leases.find(({ metadata }) => metadata.name === name)?.spec?.renewTime
+      const last = heartbeats.get(name)
+      const seenMs = last && last.renewTime === renewTime ? last.seenMs : listedMs
+      heartbeats.set(name, { renewTime, seenMs })
+      if (listedMs - seenMs < 60_000) continue
       const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] }
       if (isReady(node))
         await client.patch(resources.nodes, { name, subresource: 'status' }, MERGE, { status }).catch(report)

@@ -21,8 +21,8 @@ import { runScheduler as runSecondScheduler } from './second-scheduler.ts'
 
 describe('another scheduler', () => testScenes(withSampledSeeds(schedulerStages(runScheduler))))
 describe('a second scheduler', () => testScenes(withSampledSeeds(schedulerStages(runSecondScheduler))))
-describe('other controllers', () => testScenes(controllerStages(runControllers)))
-describe('another Deployment controller', () => testScenes(deploymentStages(runDeployments)))
+describe('other controllers', () => testScenes(withSampledSeeds(controllerStages(runControllers))))
+describe('another Deployment controller', () => testScenes(withSampledSeeds(deploymentStages(runDeployments))))
 describe('another kubelet', () => testScenes(withSampledSeeds(kubeletStages(runKubelet))))
 describe('a second kubelet', () => testScenes(withSampledSeeds(kubeletStages(runSecondKubelet))))
 describe('another proxy', () => testScenes(withSampledSeeds(proxyStages(runProxy))))

@@ -36,6 +36,7 @@ describe('the released controllers', () =>
     'a new pod with an old name is not deleted': PRECONDITION,
     'a new slice with an old name is not deleted': PRECONDITION,
     'a pod that has moved to another node is not deleted': PRECONDITION,
+    'after an outage, each node gets its full time again': 'a new rule, for which 4.18 is marked as changed',
     'failures in one namespace do not stop the other Services': 'A failure with one object never stops the others',
   }))
 

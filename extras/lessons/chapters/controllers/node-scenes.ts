@@ -192,6 +192,24 @@ export function nodeScenes(scene: DefineScene): Scene[] {
         await world.evacuated('node-1')
       },
     }),
+    scene('short outages do not add up', NODES, {
+      scenario:
+        'The API server keeps crashing. Each time, it runs for eight seconds, and the kubelet misses this chance.',
+      rule: 'After an outage, each node gets its full time again. So a check that fails sets all misses back to 0.',
+      async play(world, judge) {
+        world.start()
+        await judge.run(1_000)
+        const reconnectKubelets = world.kubelets.cutOff()
+        for (let count = 0; count < 8; count++) {
+          const reconnect = world.disconnect()
+          await judge.run(12_000)
+          reconnect()
+          await judge.run(8_000)
+        }
+        reconnectKubelets()
+        await judge.run(15_000)
+      },
+    }),
   ]
 }
 

@@ -243,6 +243,22 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         await judge.run(4_000)
       },
     }),
+    scene('a creation can arrive after its error', EXPECTATIONS, {
+      scenario: 'Your request for the only pod of a ReplicaSet fails. It reaches the API server 8 seconds later.',
+      rule: 'You cannot stop a request that is on its way. Keep counting, and delete the pod that is too many.',
+      async play(world, judge) {
+        world.past.beginExcusing()
+        world.addReplicaSet('web', 1)
+        const end = world.addMishaps(({ verb }) => {
+          if (verb !== 'create') return undefined
+          end()
+          return { type: 'late request', lateMs: 8_000 }
+        })
+        world.start()
+        await judge.run(9_000)
+        await world.rightPods(SOON_MS)
+      },
+    }),
   ]
 }
 

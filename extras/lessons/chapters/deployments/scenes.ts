@@ -121,6 +121,22 @@ export function lessonScenes(controller: DeploymentController): Scene[] {
         await world.rolledOut()
       },
     }),
+    scene('a request that arrives late undoes nothing', SOURCE, {
+      scenario: 'web gets a new image. Your first request to scale a ReplicaSet fails, and arrives 20 seconds later.',
+      rule: 'Scale a ReplicaSet only in the version that you have read. Then the API server refuses an old request.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.past.beginExcusing()
+        const end = world.addMishaps(({ verb, resource }) => {
+          if (verb !== 'update' || resource !== resources.replicaSets) return undefined
+          end()
+          return { type: 'late request', lateMs: 20_000 }
+        })
+        world.setImage('web:2')
+        await judge.run(23_000)
+        await world.rolledOut()
+      },
+    }),
     scene('a broken version replaces no pod', SOURCE, {
       scenario: 'web has 3 ready pods, and gets an image whose pods never become ready.',
       rule: 'Give up a ready pod only for a new one that is ready.',

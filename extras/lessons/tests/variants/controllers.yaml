@@ -17,6 +17,9 @@ count:
   - wrong: creates pods although none is missing, if there are too many
     edits: [["count = own.length; count < wanted", "count = 0; count < Math.abs(wanted - own.length)"]]
     fails: Now default/shop has 3 active pods, and wants 1
+  - wrong: leaves out the annotations of the template
+    edits: [["annotations: template?.metadata?.annotations,", ""]]
+    fails: lacks the annotations of the template
 active:
   - wrong: counts a pod that is being deleted
     edits: [[" && !metadata?.deletionTimestamp", ""]]
@@ -276,4 +279,7 @@ who-is-silent:
     fails: it has been silent for only \d+ seconds
   - wrong: counts no miss any more after a failed check
     edits: [["await loop.attempt('checking the nodes', checkNodes)", "if (!(await loop.attempt('checking the nodes', checkNodes))) await pause(clock, 1e9, signal)"]]
-    fails: node-1 is dead, and its condition Ready is True
+    fails: node-\d is dead, and its condition Ready is True
+  - wrong: keeps its counts across an outage
+    edits: [["    heartbeats = new Map()\n", "    await client.list(resources.leases, { ...NODE_LEASES })\n    heartbeats = new Map()\n"]]
+    fails: You have given up node-1

@@ -57,6 +57,12 @@ one-at-a-time:
   - wrong: uses the room although the write that makes it has failed
     edits: [["await scale(set, keep)", "await scale(set, keep).catch(() => {})"]]
     fails: Now the ReplicaSets want 7 pods together, and there is room for 6
+  - wrong: takes no room away from the current ReplicaSet
+    edits: [["Math.min(wanted, room)", "Math.min(wanted, Math.max(room, current.spec.replicas))"]]
+    fails: The ReplicaSets want 5 pods together, and there is room for 4
+  - wrong: scales with a patch that names no version
+    edits: [["client.update(resources.replicaSets, { ...set, spec })", "client.patch(resources.replicaSets, set.metadata, 'application/merge-patch+json', { spec: { replicas } })"]]
+    fails: Your request has arrived late
   - { right: moves one pod at a time, design: other-deployments.ts, edits: [] }
 colleague:
   - wrong: counts the pods that the new ReplicaSet wants, and not the ready ones

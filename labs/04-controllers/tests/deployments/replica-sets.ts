@@ -8,6 +8,8 @@ export interface PlayedPod {
   readonly number: number
   readonly setUid: string
   isReady: boolean
+  /** When it has last become ready. */
+  readyMs?: number
 }
 
 /** Pods whose image begins like this never become ready. */
@@ -50,22 +52,39 @@ export class PlayedReplicaSets {
     return this.#pods.filter((pod) => pod.setUid === setUid)
   }
 
+  /** A ready pod of this ReplicaSet is not ready, until the returned function is called. */
+  spoilPodOf(setUid: string): () => void {
+    const pod = this.podsOf(setUid).find(({ isReady }) => isReady)!
+    pod.isReady = false
+    this.#writeStatus(setUid)
+    return () => this.#makeReady(pod)
+  }
+
+  /** Ends `areNewPodsRefused`. The ReplicaSets get the pods that they lack. */
+  acceptNewPods(): void {
+    this.areNewPodsRefused = false
+    for (const { metadata } of this.#world.list(resources.replicaSets)) this.#sync(metadata.uid)
+  }
+
   #sync(setUid: string): void {
     const set = this.#find(setUid)
     const wanted = set?.spec?.replicas ?? 0
-    // The oldest pods stay, and they are the first to be ready.
-    const surplus = this.podsOf(setUid).slice(wanted)
+    const readyFirst = this.podsOf(setUid).sort((a, b) => Number(b.isReady) - Number(a.isReady))
+    const surplus = readyFirst.slice(wanted)
     this.#pods = this.#pods.filter((pod) => !surplus.includes(pod))
     for (let count = this.podsOf(setUid).length; count < wanted && !this.areNewPodsRefused; count++) {
       const pod = { number: ++this.#lastNumber, setUid, isReady: false }
       this.#pods.push(pod)
       if (imageOf(set!)?.startsWith(BROKEN)) continue
-      this.#world.clock.setTimer(POD_START_MS, () => {
-        pod.isReady = true
-        this.#writeStatus(setUid)
-      })
+      this.#world.clock.setTimer(POD_START_MS, () => this.#makeReady(pod))
     }
     this.#writeStatus(setUid)
+  }
+
+  #makeReady(pod: PlayedPod): void {
+    pod.isReady = true
+    pod.readyMs = this.#world.elapsedMs
+    this.#writeStatus(pod.setUid)
   }
 
   #writeStatus(setUid: string): void {

@@ -44,19 +44,31 @@ function limitProblem(
   after: Stored<ReplicaSet>,
   before: Stored<ReplicaSet> | undefined,
 ): string | undefined {
+  const { past } = world
   const wishOf = (set: Stored<ReplicaSet> | undefined) => set?.spec?.replicas ?? 0
-  const stayingOf = (set: Stored<ReplicaSet>) =>
-    Math.min(wishOf(set), world.replicaSets.podsOf(set.metadata.uid).filter(({ isReady }) => isReady).length)
+  const readyPodsOf = (set: Stored<ReplicaSet>) =>
+    world.replicaSets.podsOf(set.metadata.uid).filter(({ isReady }) => isReady)
+  const stayingOf = (set: Stored<ReplicaSet>) => Math.min(wishOf(set), readyPodsOf(set).length)
   const total = (count: (set: Stored<ReplicaSet>) => number) =>
     world.setsOf(deployment).reduce((sum, set) => sum + count(set), 0)
+
+  // A precondition stops a late write only if its own ReplicaSet has changed. Nothing can stop the others.
+  const isOvertaken = past.isLate && world.lastScaledMs(after) > past.sentMs
+  if (!isOvertaken && (past.isLate || past.canHaveMissed(world.lastSurpriseMs(deployment)))) return undefined
+  const knownReady = readyPodsOf(after).filter(({ readyMs }) => isOvertaken || !past.canHaveMissed(readyMs)).length
+  const losesReadyPods = wishOf(after) < Math.min(wishOf(before), knownReady)
   const wanted = deployment.spec!.replicas!
+  const everWanted = past.versionsOf(deployment).map(({ spec }) => spec!.replicas!)
+
   const scaled = `You have scaled the ReplicaSet for ${imageOf(after)} to ${wishOf(after)}.`
-  const losesReadyPods = before && stayingOf(after) < stayingOf(before)
-  if (world.limits.includes('no gap') && losesReadyPods && total(stayingOf) < wanted) {
-    return `${scaled} That leaves ${total(stayingOf)} ready pods, and the Deployment wants ${wanted}.`
+  const late = isOvertaken ? ' Your request has arrived late, after a newer change of this ReplicaSet.' : ''
+  if (world.limits.includes('no gap') && losesReadyPods && total(stayingOf) < Math.min(...everWanted)) {
+    return `${scaled} That leaves ${total(stayingOf)} ready pods, and the Deployment wants ${wanted}.${late}`
   }
-  if (world.limits.includes('one extra pod') && wishOf(after) > wishOf(before) && total(wishOf) > wanted + 1) {
-    return `${scaled} Now the ReplicaSets want ${total(wishOf)} pods together, and there is room for ${wanted + 1}.`
+  const grows = wishOf(after) > wishOf(before)
+  if (world.limits.includes('one extra pod') && grows && total(wishOf) > Math.max(...everWanted) + 1) {
+    const together = `Now the ReplicaSets want ${total(wishOf)} pods together`
+    return `${scaled} ${together}, and there is room for ${wanted + 1}.${late}`
   }
   return undefined
 }

@@ -4,10 +4,9 @@ import { referenceTo } from '#controllers/given/small/object-parts.ts'
 import type { Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { RULE_OF_SIGNAL, type Scene, SOURCE_OF_SIGNAL, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { randomScene } from './random-scene.ts'
 import { BROKEN, RESTARTED_AT } from './replica-sets.ts'
-import { type DeploymentController, DeploymentsWorld } from './world.ts'
-
-type DefineScene = ReturnType<typeof scenesIn<DeploymentsWorld>>
+import { type DefineScene, type DeploymentController, DeploymentsWorld, REACTION_MS } from './world.ts'
 
 const SOURCE = 'Kubernetes documentation "Deployments"'
 
@@ -17,6 +16,7 @@ export function stagesOf(controller: DeploymentController): Stages {
     ReplicaSets: replicaSetScenes(scene),
     'rolling updates': rollingScenes(scene),
     'status and faults': lastScenes(scene),
+    'random faults': [randomScene(scene)],
   }
 }
 
@@ -173,6 +173,21 @@ function rollingScenes(scene: DefineScene): Scene[] {
         await judge.run(10_000)
         world.setImage('web:3')
         await world.rolledOut()
+      },
+    }),
+    scene('a Deployment shrinks in the middle of an update', SOURCE, {
+      scenario: 'The update of web to a broken image waits. A user scales web from 3 to 4, and later back to 3.',
+      rule: 'The current ReplicaSet gets the room that the old ones leave, also if that is less than it has.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.setImage(BROKEN)
+        world.scale(4)
+        await judge.run(10_000)
+        world.scale(3)
+        await world.until(() => {
+          const total = world.setsOf(world.deployment()).reduce((sum, { spec }) => sum + spec!.replicas!, 0)
+          return total <= 4 ? undefined : `The ReplicaSets want ${total} pods together, and there is room for 4.`
+        }, REACTION_MS)
       },
     }),
   ]
@@ -340,25 +355,6 @@ function lastScenes(scene: DefineScene): Scene[] {
       async play(world) {
         await world.startWithWeb()
         await world.expectEnd(() => world.setImage('web:2'))
-      },
-    }),
-    scene('updates with crashes and a bad network', SOURCE, {
-      scenario:
-        'The image changes at random. Messages are late or lost, and your controller is killed after some writes.',
-      rule: 'A ready pod is given up only if as many remain as the Deployment wants, and the ReplicaSets want at most one pod more. When the faults are over, the last template rolls out.',
-      seeds: 4,
-      async play(world, judge) {
-        const { random } = world
-        await world.startWithWeb()
-        world.onChange(resources.replicaSets, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
-        world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
-        for (let round = 0; round < 8; round++) {
-          world.setImage(random.pick(['web:1', 'web:2', 'web:3', BROKEN]))
-          await judge.run(random.below(8_000))
-        }
-        world.disturb({})
-        world.setImage('web:4')
-        await world.rolledOut('web', 120_000)
       },
     }),
   ]

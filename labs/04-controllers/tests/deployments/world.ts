@@ -7,12 +7,17 @@ import type { Context } from '#kit/contracts/component-context.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding, type FullFinding } from '#simulation/judge/finding.ts'
 import type { Check, Judge } from '#simulation/judge/judge.ts'
+import type { scenesIn } from '#simulation/judge/scenes.ts'
+import { RecentPast } from '../support/recent-past.ts'
 import { hasSameTemplate, imageOf, PlayedReplicaSets } from './replica-sets.ts'
 import { type Limit, writeProblem } from './rules.ts'
 
 export type DeploymentController = (context: Context) => Promise<void>
+export type DefineScene = ReturnType<typeof scenesIn<DeploymentsWorld>>
 type Template = NonNullable<Deployment['spec']>['template']
 
+/** The guide gives the controller this time to act on a change. */
+export const REACTION_MS = 30_000
 /** The guide gives a rollout of a few pods this time. */
 const ROLLOUT_MS = 60_000
 /** The scene goes on for so long after a wrong write, to show where it leads. */
@@ -20,10 +25,15 @@ const AFTERMATH_MS = 1_000
 
 export class DeploymentsWorld extends FakeCluster {
   readonly replicaSets = new PlayedReplicaSets(this)
+  readonly past: RecentPast<Deployment> = new RecentPast(this, resources.deployments)
   /** The limits of a rolling update that this scene checks. */
   limits: readonly Limit[] = ['no gap', 'one extra pod']
   /** The first write that has broken a rule. */
   wrong: FullFinding | undefined
+  /** By the uid of a ReplicaSet. */
+  readonly #lastScaledMs = new Map<string, number>()
+  /** By the uid of a Deployment. */
+  readonly #lastSurpriseMs = new Map<string | undefined, number>()
 
   constructor(judge: Judge, controller: DeploymentController) {
     super(judge, (context) => judge.start(controller, context))
@@ -45,6 +55,26 @@ export class DeploymentsWorld extends FakeCluster {
         this.clock.setTimer(AFTERMATH_MS, () => judge.report(this.wrong!, caller))
       }
     })
+    // This comes after the rules, which ask about earlier writes.
+    this.onChange<ReplicaSet>(resources.replicaSets, ({ isYours, before, after }) => {
+      if (!after || before?.spec?.replicas === after.spec?.replicas) return
+      this.#lastScaledMs.set(after.metadata.uid, this.elapsedMs)
+      if (isYours && this.past.isLate) this.noteSurprise(after)
+    })
+  }
+
+  /** The ReplicaSet changes in a way that a controller which has just read it cannot expect. */
+  noteSurprise(set: Stored<ReplicaSet>): void {
+    this.#lastSurpriseMs.set(controllerOf(set)?.uid, this.elapsedMs)
+  }
+
+  lastSurpriseMs({ metadata }: Stored<Deployment>): number | undefined {
+    return this.#lastSurpriseMs.get(metadata.uid)
+  }
+
+  /** When the ReplicaSet was created, or has last got another `spec.replicas`. It is 0 during its creation. */
+  lastScaledMs({ metadata }: Stored<ReplicaSet>): number {
+    return this.#lastScaledMs.get(metadata.uid) ?? 0
   }
 
   addDeployment(key: string, replicas: number, image = 'web:1'): void {
@@ -95,26 +125,27 @@ export class DeploymentsWorld extends FakeCluster {
 
   /** Waits until the Deployment has as many pods as it wants, and all are ready and of its template. */
   rolledOut(key = 'web', withinMs = ROLLOUT_MS): Promise<void> {
-    return this.until(() => this.#whyNotRolledOut(this.deployment(key)), withinMs)
+    return this.until(() => this.whyNotRolledOut(this.deployment(key)), withinMs)
   }
 
   /** Waits until the status of `web` has these numbers. */
   rightStatus(wanted: Readonly<Record<string, number>>): Promise<void> {
-    return this.until(() => {
-      const status: Record<string, unknown> = { ...this.deployment().status }
-      const field = Object.keys(wanted).find((name) => !hasFields(status[name], wanted[name]))
-      if (!field) return undefined
-      return this.aboutStatus(
-        `The status of web has ${field} ${status[field] ?? 0}. The right number is ${wanted[field]}.`,
-      )
-    }, 30_000)
+    return this.until(() => this.whyWrongStatus(this.deployment(), wanted), REACTION_MS)
   }
 
-  aboutStatus(message: string): Finding {
-    return about(this.deployment().metadata.uid, message, 'The status does not match the pods.')
+  whyWrongStatus(deployment: Stored<Deployment>, wanted: Readonly<Record<string, number>>): Finding | undefined {
+    const status: Record<string, unknown> = { ...deployment.status }
+    const field = Object.keys(wanted).find((name) => !hasFields(status[name], wanted[name]))
+    if (!field) return undefined
+    const has = `The status of ${objectKey(deployment).replace('default/', '')} has ${field} ${status[field] ?? 0}.`
+    return this.aboutStatus(`${has} The right number is ${wanted[field]}.`, deployment)
   }
 
-  #whyNotRolledOut(deployment: Stored<Deployment>): Finding | undefined {
+  aboutStatus(message: string, deployment = this.deployment()): Finding {
+    return about(deployment.metadata.uid, message, 'The status does not match the pods.')
+  }
+
+  whyNotRolledOut(deployment: Stored<Deployment>): Finding | undefined {
     const name = `The Deployment ${objectKey(deployment)}`
     const sets = this.setsOf(deployment)
     if (sets.length === 0) return about(missingSetId(deployment), `${name} owns no ReplicaSet, so it has no pods.`)

@@ -10,13 +10,16 @@ import type { ControllersWorld } from './world.ts'
 export const SERVICE_LABEL = 'kubernetes.io/service-name'
 
 export function whyWrongPods(world: ControllersWorld, set: Stored<ReplicaSet>): Finding | undefined {
-  const pods = world.podsOf(set)
+  const areNew = world.podsOf(set).some(({ spec }) => !spec?.nodeName)
+  return whyWrongCount(world, set) ?? (areNew ? `The pods of ${objectKey(set)} are too new to run.` : undefined)
+}
+
+export function whyWrongCount(world: ControllersWorld, set: Stored<ReplicaSet>): Finding | undefined {
+  const count = world.podsOf(set).length
   const wanted = set.spec!.replicas
-  const key = objectKey(set)
+  if (count === wanted) return undefined
   const wantedPods = wanted === 1 ? '1 active pod' : `${wanted} active pods`
-  const { uid } = set.metadata
-  if (pods.length !== wanted) return about(uid, `The ReplicaSet ${key} wants ${wantedPods}, and has ${pods.length}.`)
-  return pods.some(({ spec }) => !spec?.nodeName) ? `The pods of ${key} are too new to run.` : undefined
+  return about(set.metadata.uid, `The ReplicaSet ${objectKey(set)} wants ${wantedPods}, and has ${count}.`)
 }
 
 export function whyWrongStatus(world: ControllersWorld, key: string): Finding | undefined {
@@ -31,10 +34,8 @@ export function whyWrongStatus(world: ControllersWorld, key: string): Finding | 
 
 export function whyWrongSlices(world: ControllersWorld, service: Stored<Service>): Finding | undefined {
   if (!service.spec?.selector) return undefined
-  const { namespace, name, uid } = service.metadata
-  const slices = world
-    .list<EndpointSlice>(resources.endpointSlices)
-    .filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_LABEL] === name)
+  const { name, uid } = service.metadata
+  const slices = slicesOf(world, service)
   const these = `The EndpointSlices with the label ${SERVICE_LABEL}=${name}`
   if (slices.some(({ addressType }) => addressType !== 'IPv4')) return about(uid, `${these} need the addressType IPv4.`)
   const isOwned = slices.every((slice) => controllerOf(slice)?.uid === uid)
@@ -46,6 +47,16 @@ export function whyWrongSlices(world: ControllersWorld, service: Stored<Service>
   return slices.length === 0
     ? about(uid, `No EndpointSlice in the namespace of ${key} has the label ${SERVICE_LABEL}=${name}.`)
     : about(uid, `The slices of ${key} lead to ${found}. Its active, ready pods are at ${wanted}.`)
+}
+
+/** The targets that the slices of a Service lack, and those that they should not have. */
+export function wrongTargets(world: ControllersWorld, service: Stored<Service>): string[] {
+  const found = slicesOf(world, service).flatMap(targetsInSlice)
+  const wanted = targetsOfService(world, service)
+  return [
+    ...wanted.filter((target) => !found.includes(target)).map((target) => `missing ${target}`),
+    ...found.filter((target) => !wanted.includes(target)).map((target) => `surplus ${target}`),
+  ]
 }
 
 export function whyNotEvacuated(world: ControllersWorld, name: string): Finding | undefined {
@@ -67,6 +78,12 @@ export function isReady(object: Pod | Node | undefined): boolean {
 
 export function readyOf(object: Pod | Node | undefined): string {
   return object?.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'missing'
+}
+
+function slicesOf(world: ControllersWorld, { metadata: { namespace, name } }: Stored<Service>) {
+  return world
+    .list<EndpointSlice>(resources.endpointSlices)
+    .filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_LABEL] === name)
 }
 
 /** Where the traffic of the Service should go. */

@@ -1,9 +1,9 @@
-/** Stage 6: the controllers are killed, and many faults come together. */
+/** Stage 6: the controllers are killed, or asked to end. */
 import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { RULE_OF_SIGNAL, type Scene, SOURCE_OF_SIGNAL } from '#simulation/judge/scenes.ts'
 import { isReady } from './checks.ts'
-import { EXPECTATIONS, NODES, REPLICA_SET, SLICES } from './sources.ts'
+import { NODES, REPLICA_SET, SLICES } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
 
 export function crashScenes(scene: DefineScene): Scene[] {
@@ -72,34 +72,6 @@ export function crashScenes(scene: DefineScene): Scene[] {
           world.setStatus(objectKey(world.podsOf(set)[0]!), 'Running', 'False')
           world.kubelets.kill('node-1')
         })
-      },
-    }),
-    scene('crashes, lags and a bad network', EXPECTATIONS, {
-      scenario:
-        'Pods of two ReplicaSets are deleted or fail at random. Messages are late or lost, watches end, and your ' +
-        'controllers are killed after some writes.',
-      rule: 'No ReplicaSet ever gets too many pods. When the faults are over, pods and slices are right.',
-      seeds: 4,
-      async play(world, judge) {
-        const { random } = world
-        world.admitPods()
-        const sets = [world.addReplicaSet('web', 3), world.addReplicaSet('shop/web', 2)]
-        for (const key of ['web', 'shop/web']) world.addService(key)
-        world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
-        world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
-        world.start()
-        for (let round = 0; round < 12; round++) {
-          await judge.run(random.below(6_000))
-          const running = world.podsOf(random.pick(sets)).filter(isReady)
-          if (running.length === 0) continue
-          const key = objectKey(random.pick(running))
-          if (random.chance(0.5)) world.delete(resources.pods, key, { gracePeriodSeconds: 30 })
-          else world.setStatus(key, 'Failed', 'False')
-          if (random.chance(0.1)) world.endWatches()
-        }
-        world.disturb({})
-        await world.rightPods(120_000)
-        await world.rightSlices(60_000)
       },
     }),
   ]

@@ -118,5 +118,22 @@ export function nodeScenes(scene: DefineScene): Scene[] {
         await judge.run(30_000)
       },
     }),
+    scene('after an outage, each node gets its full time again', NODES, {
+      scenario:
+        'Several times, neither your controllers nor the kubelets can reach the API server. Afterwards, a kubelet ' +
+        'needs up to ten seconds for its first heartbeat.',
+      rule: 'An outage silences healthy nodes, too. When you reach the API server again, the silence of each node begins anew.',
+      async play(world, judge) {
+        world.addNode('node-2')
+        world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods()
+        for (let outageMs = 25_000; outageMs <= 85_000; outageMs += 6_000) {
+          await judge.run(20_000)
+          await world.outage(outageMs)
+        }
+        await judge.run(20_000)
+      },
+    }),
   ]
 }

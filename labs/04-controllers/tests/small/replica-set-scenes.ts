@@ -87,6 +87,18 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         await judge.run(5_000)
       },
     }),
+    scene('a pod gets the annotations of its template', REPLICA_SET, {
+      scenario: 'The template of a ReplicaSet has the annotation prometheus.io/scrape.',
+      rule: 'A pod gets the labels, the annotations and the spec of the template. Other programs read its annotations.',
+      async play(world) {
+        world.addReplicaSet('web', 1)
+        world.change<ReplicaSet>(resources.replicaSets, 'web', ({ spec }) => {
+          spec!.template!.metadata!.annotations = { 'prometheus.io/scrape': 'true' }
+        })
+        world.start()
+        await world.rightPods()
+      },
+    }),
     scene('its status counts the pods', REPLICA_SET, {
       scenario:
         'A ReplicaSet has three pods. One of them stops being ready. Then the ReplicaSet is scaled to 0, and its ' +

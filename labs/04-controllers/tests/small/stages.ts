@@ -3,6 +3,7 @@ import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
 import { crashScenes } from './crash-scenes.ts'
 import { lagScenes } from './lag-scenes.ts'
 import { nodeScenes } from './node-scenes.ts'
+import { randomScene } from './random-scene.ts'
 import { replicaSetScenes } from './replica-set-scenes.ts'
 import { requestScenes } from './request-scenes.ts'
 import { sliceScenes } from './slice-scenes.ts'
@@ -17,5 +18,6 @@ export function stagesOf(controllers: Controllers): Stages {
     'a cache that lags': lagScenes(scene),
     'requests that fail': requestScenes(scene),
     crashes: crashScenes(scene),
+    'random faults': [randomScene(scene)],
   }
 }

@@ -8,9 +8,11 @@ import { type Change, FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
+import { RecentPast } from '../support/recent-past.ts'
 import { isActive, whyNotEvacuated, whyWrongPods, whyWrongSlices, whyWrongStatus } from './checks.ts'
 import { Kubelets } from './kubelets.ts'
 import { nodeProblem, podProblem } from './rules.ts'
+import { Surprises } from './surprises.ts'
 
 export type Controllers = (context: Context) => Promise<void>
 export type DefineScene = ReturnType<typeof scenesIn<ControllersWorld>>
@@ -18,7 +20,7 @@ export type DefineScene = ReturnType<typeof scenesIn<ControllersWorld>>
 /** The guide gives the controllers this time to act on a change. */
 export const REACTION_MS = 30_000
 /** After this time without a heartbeat, a node must count as dead. */
-const MAX_SILENCE_MS = 90_000
+export const MAX_SILENCE_MS = 90_000
 const POD_SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'http', containerPort: 8080 }] }] }
 const SHOWN_KINDS = [
   resources.replicaSets,
@@ -31,6 +33,8 @@ const SHOWN_KINDS = [
 
 export class ControllersWorld extends FakeCluster {
   readonly kubelets: Kubelets
+  readonly past: RecentPast<ReplicaSet> = new RecentPast(this, resources.replicaSets)
+  readonly surprises: Surprises = new Surprises(this)
   /** A lesson may let the scene go on for a while, to show where the mistake leads. */
   onWrongWrite = (problem: Finding): void => this.judge.report(problem)
 
@@ -47,6 +51,11 @@ export class ControllersWorld extends FakeCluster {
   addNode(name: string, clockErrorMs = 0): void {
     this.kubelets.register(name)
     this.kubelets.start(name, clockErrorMs)
+  }
+
+  /** Whether the sender of the present write can have taken this node for dead. */
+  mayBeDead(name: string): boolean {
+    return this.kubelets.looksDead(name) || this.past.canHaveMissed(this.kubelets.returnedMs(name))
   }
 
   addReplicaSet(key: string, replicas: number, app = 'web'): Stored<ReplicaSet> {
@@ -80,6 +89,13 @@ export class ControllersWorld extends FakeCluster {
 
   changeService(key: string, changes: ServiceSpec): void {
     this.change<Service>(resources.services, key, ({ spec }) => Object.assign(spec!, changes))
+  }
+
+  /** For this time, neither your controllers nor the kubelets can reach the API server. */
+  async outage(ms: number): Promise<void> {
+    const reconnections = [this.disconnect(), this.kubelets.cutOff()]
+    await this.judge.run(ms)
+    for (const reconnect of reconnections) reconnect()
   }
 
   /** Calls `replace` just before your first deletion of this kind arrives. Waits until that has happened. */
