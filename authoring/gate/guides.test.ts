@@ -173,7 +173,11 @@ describe('the README', () => {
     expect(guide).toContain(`\`\`\`ts\n${fenced('ts', 2)}\`\`\``)
   })
 
-  it.each(['README.md', 'labs/README.md', 'docs/labs.md'])('has the same two ways in as %s', (page) => {
+  it('has one way in, before any other command', () => {
+    expect(readme.split('```\n')[1]).toBe(`${TO_LAB.command}\n`)
+  })
+
+  it.each(['labs/README.md', 'docs/labs.md'])('leads to the same two ways in as %s', (page) => {
     const text = readFileSync(join(root, page), 'utf8')
       .replace(/\[|\]\(.*?\)/g, '')
       .replace(/\s+/g, ' ')

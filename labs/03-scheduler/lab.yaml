@@ -519,7 +519,7 @@ steps:
   - id: "3.13"
     title: A whole scheduler
     points: 30
-    hours: 4.5
+    hours: 5
     whole: true
     files: [small-scheduler.ts]
     size: { functions: 1, lines: 109 }

@@ -21,7 +21,7 @@ export const demo: FigureDemo = {
     const allocatable = { cpu: 3000, memory: 8 * GIB, pods: 110 }
     const node = nodeInfo('node-1', {}, { allocatable, requested: { cpu: 4000, memory: 2 * GIB } })
     const healthy = nodeInfo('node-2', {}, { requested: { memory: 4 * GIB } })
-    show({ text: 'On node-1, pods request 4 of 3 CPUs, and 2 of 8 GiB.' })
+    show({ text: 'node-1 has 3 CPUs, and its pods request 4. It has 6 GiB free.' })
     const first = judge(show, [
       { name: 'shop', wants: 'half a CPU', canRun: false, result: fitsResources({ cpu: 500 }, node) },
       { name: 'mailer', wants: '1 GiB, 0 CPUs', canRun: true, result: fitsResources({ cpu: 0, memory: GIB }, node) },
