@@ -2463,3 +2463,39 @@
   file: deletion.ts
   find: "Math.min(named < 0 ? 1 : named, graceBefore)"
   replace: "Math.min(gracePeriodSeconds(object, { gracePeriodSeconds: named }, traits), graceBefore)"
+- step: "2.19"
+  name: no-change-from-memory
+  caughtBy: one history explains all answers under random faults
+  hint: stage 8
+  mistake: A server decides from its own last write that nothing changes, although the other server has written since.
+  file: small-api-server.ts
+  find: "      const old = await get(ref)\n"
+  replace: "      const written = change as unknown as Record<string, Item>\n      const last = written[keyOf(ref)]\n      try {\n        if (last && isSameJson(edit(last), last)) return last\n      } catch {}\n      const old = await get(ref)\n      written[keyOf(ref)] = old\n"
+- step: "2.19"
+  name: shares-a-read
+  caughtBy: one history explains all answers under random faults
+  mistake: A request uses a read that has begun before it, and so misses a confirmed write.
+  file: small-api-server.ts
+  find: "await store.list(keyOf(ref))"
+  replace: "await (Object(get)[keyOf(ref)] ??= store.list(keyOf(ref)).finally(() => delete Object(get)[keyOf(ref)]) as ReturnType<typeof store.list>)"
+- step: "2.19"
+  name: one-error-fails-later-reads
+  caughtBy: one history explains all answers under random faults
+  mistake: Reads take turns in a chain of promises, so the first error fails all later requests.
+  file: small-api-server.ts
+  find: "await store.list(keyOf(ref))"
+  replace: "await (Object(get).last = Promise.resolve(Object(get).last).then(() => store.list(keyOf(ref))))"
+- step: "2.19"
+  name: failed-claim-counts
+  caughtBy: one history explains all answers under random faults
+  mistake: A claim whose outcome is unknown counts as won, so two Services get one address.
+  file: small-api-server.ts
+  find: "0, 'claimed')"
+  replace: "0, 'claimed').catch(() => ({ succeeded: true }))"
+- step: "2.19"
+  name: trusts-its-clock
+  caughtBy: one history explains all answers under random faults
+  mistake: A mark that seems to lie in the future is set again, so a server with a slow clock moves it.
+  file: small-api-server.ts
+  find: "if (old.metadata.deletionTimestamp) return old"
+  replace: "if (old.metadata.deletionTimestamp && old.metadata.deletionTimestamp <= timestamp()) return old"

@@ -735,6 +735,10 @@ steps:
     points: 30
     hours: 6
     whole: true
+    changed:
+      2.2.0: >-
+        A new stage has random faults. Each answer must be right for a version that the store had while the request was
+        open, so a server cannot answer from its memory.
     files: [small-api-server.ts]
     size: { functions: 1, lines: 141 }
     tests: [tests/step-19-small-api-server.test.ts]
@@ -820,3 +824,13 @@ steps:
         recipe: >-
           Catch no error of the store. Repeat a write only after `succeeded: false`. Keep nothing in memory that another
           server, or this one after a crash, would need.
+      stage 8:
+        question: >-
+          Compare the answer with the last versions in the store. From which version has your server decided, and when
+          did it read that version?
+        plan: >-
+          Decide each request from a read that has begun after the request. What your server has read or written before
+          may be old, because the other server writes, too. And one request's error must not affect the next request.
+        recipe: >-
+          Keep no objects, reads or locks between requests. Begin each verb with `store.list`, and answer a write with
+          the object that you have stored and the revision of its outcome.

@@ -149,6 +149,21 @@ export const WATCH_SCENES: readonly ServerScene[] = [
     },
   },
   {
+    title: 'a value returns through another server',
+    scenario: 'Ana sets the label color=blue through A. Ben sets color=green through B. Then Ana sets blue again.',
+    rule: 'Only the store knows whether a request changes something. What a server has written last may be old.',
+    source: 'apiserver etcd3/store.go, GuaranteedUpdate',
+    async play(world) {
+      await succeed(world, 'Ana creates web', create('pods', pod('web')))
+      await succeed(world, 'Ana sets color=blue', label('pods/web', { color: 'blue' }))
+      await succeed(world, 'Ben sets color=green', label('pods/web', { color: 'green' }), 'B')
+      const ana = await act(world, 'Ana sets color=blue again', label('pods/web', { color: 'blue' }))
+      await world.answerTo(ana)
+      const color = stored<Pod>(world, 'pods/web')?.metadata?.labels?.color
+      if (color !== 'blue') world.failFor(ana, `Ana's patch was confirmed, but the store has color=${color}.`)
+    },
+  },
+  {
     title: 'a pod leaves the selection',
     scenario: 'A client watches the pods with the label app=web. Ana creates such a pod, and then changes its label.',
     rule: 'An object that stops matching is DELETED for this client.',

@@ -257,6 +257,11 @@ watch:
     edits: [["after && matches(after)", "after && (matches(after) || (before && matches(before)))"]]
     fails: The client has heard MODIFIED for db, which has lost app=web
 echo:
+  - wrong: compares with its own last write
+    edits:
+      - ["async function change(", "const written = new Map<string, Item>()\n  async function change("]
+      - ["if (isSameJson(next, old)) return old", "const last = written.get(keyOf(ref))\n      if (isSameJson(next, old) || (last && isSameJson(next?.metadata?.labels, last.metadata.labels) && !isSameJson(last.metadata.labels, old.metadata.labels))) return old\n      written.set(keyOf(ref), next as Item)"]
+    fails: the store has color=green
   - wrong: compares strings
     edits: [["isSameJson(next, old)", "JSON.stringify(next) === JSON.stringify(old)"]]
   - wrong: spares only the status

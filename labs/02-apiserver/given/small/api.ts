@@ -11,7 +11,7 @@ import type { Store } from '#kit/contracts/small-store.ts'
 export interface Server {
   /** Other API servers use it at the same time. Keys outside `/registry/` are free for your own use. */
   readonly store: Store
-  /** The time, as objects have it: "2026-01-01T12:00:00Z". */
+  /** The time of this server's clock, as objects have it: "2026-01-01T12:00:00Z". */
   timestamp(): string
   /** No other call returns the same. */
   newUid(): string

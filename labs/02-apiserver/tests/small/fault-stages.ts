@@ -1,16 +1,13 @@
-/** The last stage: answers of the store are lost, and servers crash. */
+/** The last two stages: answers of the store are lost, and servers crash. */
 
 import type { Item } from '#apiserver/given/small/api.ts'
 import { about } from '#simulation/judge/finding.ts'
 import { playRandomRun } from './random-run.ts'
 import { bind, create, get, label, list, patch, pod, remove, service, specOf } from './requests.ts'
-import type { ServerScene } from './world.ts'
-
-/** With these reasons, a client knows that the write may still happen. */
-const UNKNOWN_OUTCOMES = ['Timeout', 'InternalError']
+import { type ServerScene, UNKNOWN_OUTCOMES } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
-  'Lost answers and crashes': [
+  'Lost answers': [
     {
       title: 'does not repeat a write whose outcome is unknown',
       scenario:
@@ -120,16 +117,19 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         if (clusterIP === web.clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
       },
     },
+  ],
+  'Random faults': [
     {
-      title: 'loses no write, and keeps a watcher right',
+      title: 'one history explains all answers under random faults',
       scenario:
-        'Clients label, create and delete pods through both servers, which crash now and then. ' +
-        'A watcher resumes after each crash.',
+        'Clients read, write and watch a few pods and Services through both servers. Meanwhile, calls of the store ' +
+        'fail or are late, a server is cut off or crashes, and its clock jumps.',
       rule:
-        'Each confirmed write stays, and a watcher that resumes from its last event has ' +
-        'the same objects as a list.',
-      source: 'API concepts, Efficient detection of changes',
-      seeds: 5,
+        'Each answer is right for a version that the object had while the request was open. A request changes the ' +
+        'store at most once, and not at all if it is refused. A watch sends each change once, in order.',
+      source: 'Herlihy and Wing, Linearizability',
+      seeds: 55,
+      isPlanned: true,
       play: playRandomRun,
     },
   ],

@@ -1,74 +1,84 @@
-/**
- * Clients write through both servers, which crash now and then. No confirmed write may be lost, and a watcher must stay
- * right.
- */
-
-import type { Item } from '#apiserver/given/small/api.ts'
+/** The random stage of step 2.19. One history, that of the store, must explain all answers and all events. */
 import { about } from '#simulation/judge/finding.ts'
-import { createRandom } from '#simulators/random.ts'
-import { create, get, label, list, pod, remove, watch } from './requests.ts'
-import { startWatcher } from './watcher.ts'
-import type { ApiServerWorld, Request } from './world.ts'
+import { type Debt, playFaults } from '#simulation/judge/random-stage.ts'
+import { seededRandom } from '#simulation/seeded-entropy.ts'
+import { PODS, readingChanges, WritingClients } from './random-clients.ts'
+import { type PodSelection, ReadingClient } from './reading-client.ts'
+import { RequestMonitor } from './request-monitor.ts'
+import { storeFaults } from './store-faults.ts'
+import { type ApiServerWorld, type Request, SERVERS, type ServerName, UNKNOWN_OUTCOMES } from './world.ts'
+
+const BEAT_MS = 100
+/** For an answer or an event. A server needs a few milliseconds for each call of the store. */
+const DEADLINE_MS = 5_000
+const SELECTIONS: readonly PodSelection[] = [
+  { text: 'all pods', query: {}, matches: () => true },
+  {
+    text: 'the pods with app=web',
+    query: { labelSelector: 'app=web' },
+    matches: ({ labels }) => labels?.app === 'web',
+  },
+  {
+    text: 'the pods on node-1',
+    query: { fieldSelector: 'spec.nodeName=node-1' },
+    matches: ({ nodeName }) => nodeName === 'node-1',
+  },
+]
 
 export async function playRandomRun(world: ApiServerWorld): Promise<void> {
   const { judge } = world
-  const random = createRandom(judge.seed, 0)
-  const selectors = { labelSelector: 'app=web' }
-  const copy = new Map<string, string>()
-  let { resourceVersion } = (await world.ask(list('pods', selectors))).metadata
-  await world.ask(create('pods', pod('shared', { labels: { app: 'web' } })))
-  const labelings = new Map<string, Request>()
-  const others: Request[] = []
+  const random = seededRandom(judge.seed, 'scene')
+  const monitor = new RequestMonitor(world)
+  const writers = new WritingClients(world, monitor)
+  const readers = SELECTIONS.map((selection) => new ReadingClient(world, monitor.history, selection))
+  judge.describeMoment = () =>
+    (monitor.subject ? [monitor.subject] : PODS).map((what) => monitor.history.describe(what))
+  world.onAnswer = (request) => {
+    checkError(world, request)
+    monitor.judgeAnswer(request)
+  }
 
-  for (let life = 0; life < 4; life++) {
-    const server = random.pick(['A', 'B'] as const)
-    const watcher = await startWatcher(world, watch('pods', resourceVersion, selectors), server)
-    for (let round = 0; round < 6; round++) {
-      const key = `label-${life}-${round}`
-      const name = random.pick(['a', 'b'])
-      const app = random.pick(['web', 'web', 'db'])
-      const other = random.pick([
-        create('pods', pod(name, { labels: { app } })),
-        label(`pods/${name}`, { app }),
-        remove(`pods/${name}`),
-      ])
-      labelings.set(key, world.send(label('pods/shared', { [key]: 'set' }), random.pick(['A', 'B'])))
-      others.push(world.send(other, random.pick(['A', 'B'])))
-      await judge.run(random.below(15))
+  function crash(server: ServerName): void {
+    judge.note(`${server} crashes, and starts again`)
+    world.restart(server)
+    for (const reader of readers) if (reader.server === server) reader.resume(random.pick(SERVERS))
+  }
+
+  function* debts(): Iterable<Debt> {
+    for (const { id, text } of SERVERS.flatMap((server) => world.openRequestsOf(server))) {
+      yield { key: id, finding: about(id, `"${text}" has no answer.`), withinMs: DEADLINE_MS }
     }
-    if (life < 3) {
-      judge.note(`server ${server} crashes, and starts again`)
-      world.restart(server)
-    } else {
-      for (const request of [...labelings.values(), ...others]) await world.end(request)
-      await judge.run(1_000)
-    }
-    for (const { type, object } of watcher.events) {
-      const { name, resourceVersion: version } = object.metadata
-      if (Number(version) <= Number(resourceVersion))
-        judge.fail(about(watcher.id, `"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`))
-      if ((type === 'ADDED') === copy.has(name)) {
-        const state = copy.has(name) ? 'has it already' : 'does not have it'
-        judge.fail(
-          about(
-            watcher.id,
-            `"${watcher.text}" has sent ${type} ${name} with version ${version}, but the client ${state}.`,
-          ),
-        )
-      }
-      resourceVersion = version
-      if (type === 'DELETED') copy.delete(name)
-      else copy.set(name, version)
+    for (const reader of readers) {
+      const missing = reader.missingEvent()
+      if (missing) yield { ...missing, withinMs: DEADLINE_MS }
     }
   }
 
-  const { labels = {} } = (await world.ask(get('pods/shared'))).metadata
-  for (const [key, request] of labelings) {
-    if (request.refusal?.reason !== 'Timeout') await world.answerTo(request)
-    if (!request.refusal && !labels[key])
-      judge.fail(about(request.id, `"${request.text}" was confirmed, but the pod does not have this label.`))
-  }
-  const listed = (await world.ask(list('pods', selectors))).items as Item[]
-  const versions = Object.fromEntries(listed.map(({ metadata }) => [metadata.name, metadata.resourceVersion]))
-  world.expectSame("the watcher's copy, with the version of each pod,", Object.fromEntries(copy), versions)
+  for (const reader of readers) reader.resume(random.pick(SERVERS))
+  for (const what of PODS) void writers.send(random, 'create', what, random.pick(SERVERS))
+  await judge.run(BEAT_MS)
+  await playFaults(judge, {
+    faults: storeFaults(world, crash),
+    changes: { ...writers.changes(), ...readingChanges(readers) },
+    beatMs: BEAT_MS,
+    restMs: DEADLINE_MS,
+    debts,
+  })
+}
+
+/** An error that leaves the outcome open needs a cause. A list or a watch is never refused in another way. */
+function checkError(
+  { judge, lastFailureMs }: ApiServerWorld,
+  { id, text, call, server, sentMs, refusal }: Request,
+): void {
+  if (!refusal) return
+  const isUnknown = UNKNOWN_OUTCOMES.includes(refusal.reason)
+  // A server may give up its search for a free address.
+  const mayGiveUp = refusal.reason === 'InternalError' && call.method === 'POST' && call.path.endsWith('/services')
+  const isRead = call.method === 'GET' && call.path.endsWith('/pods')
+  if (isUnknown ? mayGiveUp || lastFailureMs[server] >= sentMs : !isRead) return
+  const cause = isUnknown ? ' Since the request, no call of the store has failed.' : ''
+  judge.report(
+    about(id, `A request has failed: "${text}" was answered with ${refusal.reason} (${refusal.message}).${cause}`),
+  )
 }

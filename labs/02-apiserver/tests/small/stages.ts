@@ -28,12 +28,15 @@ export function withWorld({ play, ...texts }: ServerScene, startApiServer: Start
 
 /**
  * The given code of a cluster changes the calls of the verbs. It also refuses some requests itself, which would hide a
- * verb's mistake. So a scene is played without that code, and then with it.
+ * verb's mistake. So a scene is played without that code, and then with it. The seeds of the random stage take
+ * turns instead.
  */
 function inBothWorlds({ play, ...texts }: ServerScene, startApiServer: StartApiServer): Scene {
   return {
     ...texts,
     async play(judge) {
+      if (texts.isPlanned)
+        return play(new ApiServerWorld(judge, startApiServer, { isInCluster: judge.round % 2 === 0 }))
       await play(new ApiServerWorld(judge, startApiServer))
       judge.note('all of it again, as in a cluster: there, an update without a version can reach you as a patch')
       await play(new ApiServerWorld(judge, startApiServer, { isInCluster: true }))

@@ -20,11 +20,15 @@ import { requestOf } from '#simulators/memory-client.ts'
 import { MemoryStore } from '#simulators/small-store.ts'
 import { explainWrite } from './explain-write.ts'
 import type { Call } from './requests.ts'
-import { connectToStore } from './store-connection.ts'
+import { connectToStore, type Mishap, type StoreCall } from './store-connection.ts'
 import type { Watcher } from './watcher.ts'
 
 export type StartApiServer = (server: Server) => Api
 export type ServerName = 'A' | 'B'
+
+export const SERVERS: readonly ServerName[] = ['A', 'B']
+/** With these reasons, a client knows that the write may still happen. */
+export const UNKNOWN_OUTCOMES = ['Timeout', 'InternalError']
 
 export interface ServerScene extends Omit<Scene, 'play'> {
   play(world: ApiServerWorld): Promise<void>
@@ -36,6 +40,9 @@ export interface Request {
   readonly text: string
   readonly call: Call
   readonly server: ServerName
+  readonly sentMs: number
+  /** Resolves with this request when it has its response. */
+  readonly answered: Promise<Request>
   response?: ApiResponse
   /** "version 101", "NotFound" */
   answer?: string
@@ -74,6 +81,12 @@ export class ApiServerWorld {
   areListsFailing = false
   /** How long a change takes from the store to a server that watches it. */
   changeDelayMs = 2
+  /** The faults of the random stage. The first one that has a mishap for a call counts. */
+  readonly mishaps = new Set<(call: StoreCall) => Mishap | undefined>()
+  readonly clockOffsetMs: Partial<Record<ServerName, number>> = {}
+  /** When the server has last crashed, or got an error from the store. */
+  readonly lastFailureMs: Record<ServerName, number> = { A: -1, B: -1 }
+  onAnswer: (request: Request) => void = () => {}
   /** The next results of `randomClusterIp`. */
   readonly clusterIps: string[] = []
   readonly requests: Request[] = []
@@ -110,12 +123,13 @@ export class ApiServerWorld {
   }
 
   restart(name: ServerName): void {
+    if (this.#servers.has(name)) this.lastFailureMs[name] = this.elapsedMs
     this.#servers.get(name)?.process.kill()
     const { judge } = this
     const process = new Process(this.loop, judge.log, (error) => judge.reportUncaught(error))
     const server = serverOf(
       connectToStore(this, name, process, seededRandom(judge.seed, `store ${this.#starts}`)),
-      process.clock,
+      { ...process.clock, now: () => process.clock.now() + (this.clockOffsetMs[name] ?? 0) },
       seededEntropy(judge.seed, `server ${++this.#starts}`),
     )
     const randomClusterIp = () => this.clusterIps.shift() ?? server.randomClusterIp()
@@ -126,17 +140,21 @@ export class ApiServerWorld {
   /** Does not wait for the answer. */
   send(call: Call, server: ServerName = 'A'): Request {
     const { process, handle } = this.#servers.get(server)!
-    const request: Request = { id: `request ${this.requests.length}`, text: `${server}: ${call.text}`, call, server }
+    const { promise: answered, resolve } = Promise.withResolvers<Request>()
+    const id = `request ${this.requests.length}`
+    const request: Request = { id, text: `${server}: ${call.text}`, call, server, sentMs: this.elapsedMs, answered }
     this.requests.push(request)
     const settle = (response: ApiResponse) => {
       if (request.response) return
       request.response = response
+      resolve(request)
       if (response.kind !== 'object') return
       const { code, object } = response
       if (code >= 400) request.refusal = { reason: object.reason as StatusReason, message: String(object.message) }
       const version = object?.metadata?.resourceVersion
       request.answer = request.refusal?.reason ?? (version ? `version ${version}` : 'done')
       this.judge.record(`${request.text} → ${request.answer}`)
+      this.onAnswer(request)
     }
     this.judge.record(request.text)
     const withdraw = process.onEnd(() =>
