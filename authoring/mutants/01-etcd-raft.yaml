@@ -3440,3 +3440,32 @@
   file: whole-raft.ts
   find: "this.#accept(request.from, snapshot.index, 0)"
   replace: "this.#accept(request.from, snapshot.index, Number.MAX_SAFE_INTEGER)"
+- step: "1.14"
+  name: lease-by-ticks
+  caughtBy: gives answers that one history explains
+  hint: stage 8
+  mistake: A leader trusts an answer to readIndex for five ticks, so after a pause of its process it lists old keys.
+  file: small-etcd.ts
+  find: "      while (!raft.readIndex(id)) await sleepOrGiveUp(deadline)\n      wakeAll()\n      while (reads.get(id) === undefined) await sleepOrGiveUp(deadline)\n"
+  replace: "      const lease = Object(list)\n      if (lease.isValid && raft.status().role === 'leader') return { revision: history.length, items: [...keys.values()].filter(({ key }) => key.startsWith(prefix)) }\n      while (!raft.readIndex(id)) await sleepOrGiveUp(deadline)\n      wakeAll()\n      while (reads.get(id) === undefined) await sleepOrGiveUp(deadline)\n      const countDown = (ticks: number): unknown => (ticks > 0 ? clock.setTimer(TICK_MS, () => countDown(ticks - 1)) : (lease.isValid = false))\n      lease.isValid = true\n      countDown(5)\n"
+- step: "1.14"
+  name: entry-expires
+  caughtBy: gives answers that one history explains
+  mistake: A member skips an entry that is a minute old by its own clock, so the members get different histories.
+  file: small-etcd.ts
+  find: "    const outcome = execute(command)\n"
+  replace: "    if (Math.abs(clock.now() - (Object(startMember)[command.id] ??= clock.now())) > 60_000) return\n    const outcome = execute(command)\n"
+- step: "1.14"
+  name: deadline-waits-for-disk
+  caughtBy: gives answers that one history explains
+  mistake: A request gives up only when Raft has no work left, so a disk that hangs stops all deadlines.
+  file: small-etcd.ts
+  find: "if (clock.now() >= deadline)"
+  replace: "if (!raft.hasReady() && clock.now() >= deadline)"
+- step: "1.14"
+  name: refuses-after-election
+  caughtBy: gives answers that one history explains
+  mistake: A write that waits during an election is answered as not succeeded, although the new leader may commit it.
+  file: small-etcd.ts
+  find: "      while (!writes.get(id)) await sleepOrGiveUp(deadline)\n"
+  replace: "      const { term } = raft.status()\n      while (!writes.get(id)) {\n        if (raft.status().term > term) return { succeeded: false }\n        await sleepOrGiveUp(deadline)\n      }\n"

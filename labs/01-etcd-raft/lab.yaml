@@ -667,6 +667,10 @@ steps:
     points: 30
     hours: 5
     whole: true
+    changed:
+      2.2.0: >-
+        The last stage has longer and harder faults. A request must end in time while the disk hangs, a member can be
+        paused, and the members' clocks can differ.
     files: [small-etcd.ts]
     size: { functions: 1, lines: 117 }
     tests: [tests/step-14-small-etcd.test.ts]
@@ -750,8 +754,8 @@ steps:
         question: >-
           Find the first answer in the timeline that cannot be right. Which of the invariants does it break?
         plan: >-
-          This stage has no new rule. Look for a shortcut that the earlier tests have let pass: an answer that does not
-          come from an applied entry, or a list that does not wait for its index.
+          Look for a shortcut that the earlier tests have let pass: an answer that does not come from an applied entry, a
+          list that relies on an earlier answer of Raft, a deadline that waits for the disk, or a time in an entry.
   - id: "1.15"
     title: A whole Raft
     points: 40

@@ -7,9 +7,10 @@ import { stagesOf as stagesOfEtcd } from '../../labs/01-etcd-raft/tests/small/st
 import { stagesOf as stagesOfApiServer } from '../../labs/02-apiserver/tests/small/stages.ts'
 import { startApiServer } from './other-api-server.ts'
 import { startMember } from './other-etcd.ts'
+import { withSampledSeeds } from './sampled-seeds.ts'
 
-describe('another etcd', () => testScenes(stagesOfEtcd(startMember)))
-describe('another API server', () => testScenes(stagesOfApiServer(startApiServer)))
+describe('another etcd', () => testScenes(withSampledSeeds(stagesOfEtcd(startMember))))
+describe('another API server', () => testScenes(withSampledSeeds(stagesOfApiServer(startApiServer))))
 
 let count = 0
 

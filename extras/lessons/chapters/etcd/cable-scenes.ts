@@ -7,6 +7,7 @@ import { EtcdWorld, type Request, type StartMember } from '../../../../labs/01-e
 import { awaitCandidate, cut, MESSAGE_MS, SETTLE_MS, SOURCE, start, startAndElect } from './raft-moves.ts'
 
 const TIMEOUT_MS = 3_000
+const HOUR_MS = 3_600_000
 /** A member may notice its deadline two ticks early or late. */
 const TOLERANCE_MS = 200
 
@@ -42,6 +43,30 @@ export function cableScenes(startMember: StartMember): Scene[] {
         const second = world.sendWrite(follower, '/c', 0, 'pink')
         await expectTimeout(world, lost)
         await world.revisionOf(second, 'the key did not exist')
+      },
+    }),
+    scene('a write gives up while the disk hangs', SOURCE, {
+      scenario: "The leader's disk needs a minute for a record. A client writes through the leader.",
+      rule: 'The deadline of a write holds whatever the member waits for, also for its own disk.',
+      async play(world, judge) {
+        const { leader } = await startAndElect(world)
+        const { diskMsOf } = world.members
+        judge.note(`the disk of ${leader} hangs`)
+        world.members.diskMsOf = (name) => (name === leader ? 60_000 : diskMsOf(name))
+        await world.end(world.sendWrite(leader, '/a', 0, 'red'))
+      },
+    }),
+    scene('the clocks of the members differ', SOURCE, {
+      scenario: 'One clock is an hour behind, and another is an hour ahead. A client writes through each member.',
+      rule: 'Each member applies each committed entry, whatever its clock says. A deadline ends only the waiting.',
+      async play(world, judge) {
+        world.clockOffsetMs.set('etcd-1', -HOUR_MS).set('etcd-3', HOUR_MS)
+        await startAndElect(world)
+        const items = []
+        for (const name of world.running)
+          items.push(item(`/${name}`, 'red', await world.write(name, `/${name}`, 0, 'red')))
+        await judge.run(SETTLE_MS)
+        for (const name of world.running) await expectList(world, name, '/', items)
       },
     }),
     scene('a member that is behind asks for votes', 'Raft §5.4.1', {

@@ -255,6 +255,16 @@ disk:
       - ["    for (const entry of ready.committedEntries) apply(entry)\n", ""]
       - ["const { hardState, entries } = ready", "const { hardState, entries } = ready; ready.committedEntries.forEach(apply)"]
 deadline:
+  - wrong: skips a command whose deadline has passed
+    edits:
+      - ["JSON.stringify(command)", "JSON.stringify({ ...command, deadline })"]
+      - ["const outcome = execute(command)", "if (clock.now() > JSON.parse(data).deadline) return\n    const outcome = execute(command)"]
+  - wrong: does not give up while the disk is writing
+    edits:
+      - ["  function tick()", "  let isSaving = false\n  function tick()"]
+      - ["await disk.append({ hardState, entries })", "{ isSaving = true; await disk.append({ hardState, entries }); isSaving = false }"]
+      - ["if (clock.now() >= deadline)", "if (!isSaving && clock.now() >= deadline)"]
+    fails: neither an answer nor an error
   - wrong: gives up after 4.5 seconds
     edits: [["3_000", "4_500"]]
     fails: has given up after 4\d\d\d ms

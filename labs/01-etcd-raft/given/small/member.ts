@@ -18,6 +18,7 @@ export interface Member {
   readonly raft: SmallRaft
   readonly disk: Disk
   readonly network: Network
+  /** The clocks of the members can differ by hours. */
   readonly clock: Clock
   /** A string that no other call returns, on any member, before or after a restart. */
   uniqueId(): string
@@ -56,7 +57,10 @@ export interface SmallRaft {
 }
 
 export interface Disk {
-  /** Resolves when the record would survive a power failure. Records are written in the order of the calls. */
+  /**
+   * Resolves when the record would survive a power failure, which can take many seconds. Records are written in the
+   * order of the calls. If the disk fails, given code ends the member, as a crash does.
+   */
   append(record: DiskRecord): Promise<void>
 }
 

@@ -394,13 +394,14 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'gives answers that one history explains',
       scenario:
-        'For twelve seconds, clients write, list and watch on random members. ' +
-        'Members crash or are cut off, and messages are late or lost.',
+        'Clients write, list and watch on random members. Meanwhile, members crash, are paused or are cut off, ' +
+        'disks are slow, clocks differ, and messages are late or lost.',
       rule:
         'One order of changes explains every answer: ' +
-        'each confirmed write is in it once, and each list is a recent state of it.',
+        'each confirmed write is in it once, and each list is a recent state of it. Each request ends within five seconds.',
       source: 'Herlihy and Wing, Linearizability',
-      seeds: 4,
+      seeds: 33,
+      isPlanned: true,
       prepare(world) {
         world.monitor.checksDisks = true
       },

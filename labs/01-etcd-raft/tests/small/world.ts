@@ -33,6 +33,8 @@ export interface Request<Answer> {
   /** How long the client has waited for the answer or the error. */
   tookMs?: number
   endedAtMs?: number
+  /** Resolves at the answer or the error. */
+  readonly ended: Promise<void>
 }
 
 export interface Watch {
@@ -58,6 +60,10 @@ export class EtcdWorld implements SimulatedTime {
   readonly cutOff = new Set<string>()
   readonly requests: Request<unknown>[] = []
   readonly watches: Watch[] = []
+  /** By member: how wrong its clock is, from its next start on. */
+  readonly clockOffsetMs = new Map<string, number>()
+  /** Counts the requests that have ended, and the changes that watches have reported. */
+  news = 0
   /** There is one only while a lesson draws the scene. */
   readonly recording: Recording | undefined
   readonly #startMember: StartMember
@@ -96,6 +102,10 @@ export class EtcdWorld implements SimulatedTime {
     return MEMBERS.filter((name) => this.#running.has(name))
   }
 
+  processOf(name: string): Process | undefined {
+    return this.#running.get(name)?.process
+  }
+
   /** Another world with the same code and the same seed. From now on, the judge follows that one. */
   createTwin(): EtcdWorld {
     return new EtcdWorld(this.judge, this.#startMember, this.members.voters)
@@ -105,7 +115,10 @@ export class EtcdWorld implements SimulatedTime {
     for (const name of names) {
       const process = new Process(this.loop, this.judge.log, (error) => this.judge.reportUncaught(error))
       process.onEnd(() => this.monitor.logs.get(name)!.addCrash())
-      const member = this.monitor.observe(name, this.members.handTo(name, process))
+      const handed = this.members.handTo(name, process)
+      const offsetMs = this.clockOffsetMs.get(name) ?? 0
+      const clock = { ...handed.clock, now: () => handed.clock.now() + offsetMs }
+      const member = this.monitor.observe(name, { ...handed, clock })
       const start = (seams: Member) => this.judge.start(this.#startMember, seams)
       const store = this.recording ? this.recording.start(name, member, start) : start(member)
       this.#running.set(name, { process, store })
@@ -179,11 +192,12 @@ export class EtcdWorld implements SimulatedTime {
     return this.failFor(request, `has not succeeded, although ${why}.`)
   }
 
-  watch(name: string, prefix: string, revision: number): Watch {
+  /** A quiet watch leaves the timeline alone. */
+  watch(name: string, prefix: string, revision: number, { isQuiet = false } = {}): Watch {
     const text = `${name}: watch(${show(prefix)}, ${revision})`
     const id = `watch ${this.watches.length}`
     const changes: Change[] = []
-    this.judge.record(text)
+    if (!isQuiet) this.judge.record(text)
     const stop = this.#running.get(name)!.store.watch(prefix, revision, (reported) => {
       const change = frozenCopy(reported)
       if (!Number.isInteger(change?.revision)) {
@@ -191,7 +205,8 @@ export class EtcdWorld implements SimulatedTime {
         return this.judge.report(about(id, message))
       }
       changes.push(change)
-      this.judge.record(`${text} reports ${describeChange(change)}`)
+      this.news++
+      if (!isQuiet) this.judge.record(`${text} reports ${describeChange(change)}`)
     })
     if (typeof stop !== 'function') this.judge.fail(`${text} must return a function that stops it.`)
     const watch = { id, text, changes, stop }
@@ -207,12 +222,14 @@ export class EtcdWorld implements SimulatedTime {
   ): Request<Answer> {
     const { process, store } = this.#running.get(name)!
     const id = `request ${this.requests.length}`
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>()
     const request: Request<Answer> = {
       id,
       member: name,
       call,
       text: `${name}: ${describeCall(call)}`,
       state: 'waiting',
+      ended,
     }
     this.requests.push(request)
     const sentAtMs = this.loop.elapsedMs
@@ -220,6 +237,8 @@ export class EtcdWorld implements SimulatedTime {
       if (request.state !== 'waiting') return
       Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs, endedAtMs: this.loop.elapsedMs })
       this.judge.record(`${request.text} → ${text}`)
+      this.news++
+      end()
     }
     this.judge.record(request.text)
     process.onEnd(() => settle({ state: 'failed', error: 'crashed' }, 'the member has crashed'))
