@@ -150,12 +150,16 @@ export function linesOfFile(file: string): Component['linesIn'] {
       .flatMap((after) => Number(/^(?:\?[^:]*)?:(\d+):\d+/.exec(after)?.[1]) || [])
 }
 
-/** The lesson's own scene comes first. The last lesson goes on with all scenes of the step, and then with its others. */
+/**
+ * The lesson's own scene comes first. The last lesson goes on with the scenes of the step, and then with its others.
+ * Random faults come last, because each other scene shows a mistake more clearly.
+ */
 function demandedScenes(program: ChapterProgram, lesson: Lesson, component: Component): Scene[] {
   const ofStep = lesson.isLast ? program.stepScenes(component.exports as never).map(({ title }) => title) : []
   const titles = new Set([lesson.scene, ...ofStep, ...lesson.alsoPasses])
   const all = allScenes(program, component)
-  return [...titles].map((title) => sceneIn(all, title))
+  const scenes = [...titles].map((title) => sceneIn(all, title))
+  return [...scenes.filter(({ isPlanned }) => !isPlanned), ...scenes.filter(({ isPlanned }) => isPlanned)]
 }
 
 async function recordScene(
