@@ -12,6 +12,9 @@ const WITH_CLOCK: Instead = {
   ofTimer: 'Use `clock.setTimer(ms, callback)`, or `await pause(clock, ms, signal)`.',
 }
 
+/** A random stage takes some seconds. It takes much longer in the checker, and when its failure is shortened. */
+const RANDOM_STAGE_MS = 180_000
+
 /** Defines a test for each scene. @param instead what the component uses in the place of real time */
 export function testScenes(stages: Stages, instead = WITH_CLOCK): void {
   /** Only the first failure gets a report. The checker and the gates set a share of seeds, and need only the verdict. */
@@ -31,7 +34,8 @@ export function testScenes(stages: Stages, instead = WITH_CLOCK): void {
   const all = Object.entries(stages)
   for (const [at, [stage, scenes]] of all.entries()) {
     for (const { title, seeds: count = 1, isPlanned, play, ...texts } of scenes) {
-      labTest(`Stage ${at + 1} of ${all.length}, ${stage}: ${title}`, texts, async (context) => {
+      const limit = isPlanned && { timeoutMs: RANDOM_STAGE_MS }
+      labTest(`Stage ${at + 1} of ${all.length}, ${stage}: ${title}`, { ...texts, ...limit }, async (context) => {
         for (const seed of seeds(count)) {
           context.seed(seed)
           const judge = isPlanned ? Judge.ofPlannedSeed(seed) : Judge.ofSeed(seed)
