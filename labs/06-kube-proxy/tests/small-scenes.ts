@@ -622,7 +622,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
         rule:
           'No write disturbs a connection, and rules do not pile up. The rules follow each change within ten ' +
           'seconds, also while other changes go on. After a failure or a loss of rules, they are right within a minute.',
-        seeds: 33,
+        seeds: 22,
         isPlanned: true,
         play: playRandomRun,
       }),

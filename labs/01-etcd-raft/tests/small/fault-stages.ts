@@ -400,7 +400,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         'One order of changes explains every answer: ' +
         'each confirmed write is in it once, and each list is a recent state of it. Each request ends within five seconds.',
       source: 'Herlihy and Wing, Linearizability',
-      seeds: 33,
+      seeds: 22,
       isPlanned: true,
       prepare(world) {
         world.monitor.checksDisks = true

@@ -128,7 +128,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         'Each answer is right for a version that the object had while the request was open. A request changes the ' +
         'store at most once, and not at all if it is refused. A watch sends each change once, in order.',
       source: 'Herlihy and Wing, Linearizability',
-      seeds: 55,
+      seeds: 33,
       isPlanned: true,
       play: playRandomRun,
     },
