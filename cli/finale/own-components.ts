@@ -2,6 +2,7 @@
 import { readCatalog, type Step, shortPath } from '#course/catalog.ts'
 import { couldNotBeTested, isNotBegun, judgeStep } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
+import { knownVerdicts } from '#course/runner/session/known-verdicts.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
 import { paint } from '#terminal/stdout-paint.ts'
 
@@ -17,7 +18,8 @@ export function isWholeRaft({ whole, small }: Step): boolean {
   return Boolean(whole) && !small
 }
 
-export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> {
+/** @param trustsPasses a file whose present code has passed its step is not tested again */
+export async function judgeOwnComponents(root: string, { trustsPasses = false } = {}): Promise<OwnComponent[]> {
   const labs = readCatalog(root)
   const encores = labs.flatMap((lab) => lab.steps.filter(({ encore }) => encore))
   const components = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))
@@ -27,11 +29,14 @@ export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> 
   const rafts = labs.flatMap((lab) => lab.steps.filter((step) => isWholeRaft(step) && !isNotBegun(partsOf(step))))
   const steps = [...components, ...rafts]
   const begun = steps.filter((step) => !isNotBegun(partsOf(step)))
-  const states = new Map<Step, OwnComponent['state']>(begun.map((step) => [step, 'untestable']))
-  if (begun.length > 0) {
-    console.log(`Testing your components: ${begun.map(({ id }) => id).join(', ')} …`)
+  const open = begun.filter((step) => !(trustsPasses && knownVerdicts(root, labOf(step))(step)))
+  const states = new Map<Step, OwnComponent['state']>(
+    begun.map((step) => [step, open.includes(step) ? 'untestable' : 'finished']),
+  )
+  if (open.length > 0) {
+    console.log(`Testing your components: ${open.map(({ id }) => id).join(', ')} …`)
     const runner = await createLabRunner(
-      begun.map((step) => ({ lab: labOf(step), steps: [step] })),
+      open.map((step) => ({ lab: labOf(step), steps: [step] })),
       { root },
     )
     await runner.run({

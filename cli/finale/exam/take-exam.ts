@@ -24,7 +24,7 @@ export const USUAL_SEEDS = Array.from({ length: 22 }, (_, at) => at + 1)
 export async function takeExam(root: string, flags: SeedFlags): Promise<number> {
   const seeds = chooseSeeds(flags)
   const recordPass = prepareExamRecord(root)
-  const components = await judgeOwnComponents(root)
+  const components = await judgeOwnComponents(root, { trustsPasses: true })
   console.log(['', 'The components of this examination:', ...components.map(whoseComponent), ''].join('\n'))
   const own = components.filter(({ state }) => state === 'finished').map(({ file }) => file)
   if (own.length === 0) {
@@ -38,7 +38,7 @@ export async function takeExam(root: string, flags: SeedFlags): Promise<number> 
 
   console.log(`\n${paint.good(`✔ Your cluster has kept all rules in ${counted(seeds.length, 'run')}.`)}`)
   if (seeds !== USUAL_SEEDS) return 0
-  recordPass()
+  if (components.every(({ state }) => state === 'finished' || state === 'not begun')) recordPass()
   console.log(`\nNext: ${paint.link(FINALE)}  ${FINALE_TEXT}`)
   console.log(`Or try other faults: ${paint.link(`${EXAM} --seeds 20`)}`)
   return 0
