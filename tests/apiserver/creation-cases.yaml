@@ -1,6 +1,5 @@
 # Each group has a valid object, and changes of it. `error` and `warning` are a part of the only error or
-# warning, and `stored` is a part of the answer. kube-apiserver 1.37 gave the same answers, except that the last
-# two groups were written from its source.
+# warning, and `stored` is a part of the answer. kube-apiserver 1.37 gave the same answers.
 - object:
     apiVersion: v1
     kind: Pod

@@ -7,6 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { yamlText } from '#kit/yaml.ts'
+import { DELETION_NAMESPACE } from '../../recordings/kubectl/older-wording.ts'
 
 export interface KubectlResult {
   readonly code: number | null
@@ -74,7 +75,7 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
       child.once('error', reject)
       child.once('close', (code) => {
         clearTimeout(limit)
-        resolve({ code, stdout: withoutDeletionNamespace(stdout), stderr })
+        resolve({ code, stdout: stdout.replace(DELETION_NAMESPACE, ''), stderr })
       })
     })
   return Object.assign(kubectl, {
@@ -87,11 +88,6 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
     },
     remove: () => rmSync(home, { recursive: true, force: true }),
   })
-}
-
-/** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
-function withoutDeletionNamespace(output: string): string {
-  return output.replace(/(?<= deleted) from \S+ namespace/g, '')
 }
 
 /** As a shell does it, without its substitutions: quotes keep words together, a backslash keeps one character. */

@@ -5,8 +5,11 @@
 import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { kubectlVersion } from '#testing/tools.ts'
 
+/** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
+export const DELETION_NAMESPACE = /(?<= deleted) from \S+ namespace/g
+
 const CHANGES: readonly (readonly [RegExp, string])[] = [
-  [/(?<= deleted) from \S+ namespace/g, ''],
+  [DELETION_NAMESPACE, ''],
   [/(Flag --cpu-percent has been deprecated|Warning: resource \S+ was previously managed with).*\n?/g, ''],
   [/(?<=is not valid for pod \S+) out of: .*/g, ''],
   [/(?<= )spec\.(init|ephemeral)?[cC]ontainers\{[^}]+\}: /g, ''],
