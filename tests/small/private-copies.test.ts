@@ -12,8 +12,10 @@ import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { SMALL_CODE, type SmallCode } from '#simulation/small/programs.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { stagesOf } from '../../labs/02-apiserver/tests/small/stages.ts'
+import { withSampledSeeds } from './sampled-seeds.ts'
 
-describe('an API server that erases the objects that it gets and sends', () => testScenes(stagesOf(startErasingServer)))
+describe('an API server that erases the objects that it gets and sends', () =>
+  testScenes(withSampledSeeds(stagesOf(startErasingServer))))
 
 it.each<[string, Partial<SmallCode>]>([
   ['an API server', { startApiServer: startErasingServer }],

@@ -73,7 +73,9 @@ export class RouteMonitor {
     this.#wrong = undefined
     this.#forgetOldStates()
     for (const connection of CONNECTIONS) {
-      if (this.#world.endsOf(connection).every((end) => this.#canEndAt(connection, end))) continue
+      const rightEnds = [routeOf(connection, this.#present)].flat()
+      const otherEnds = this.#world.endsOf(connection).filter((end) => !rightEnds.includes(end))
+      if (otherEnds.every((end) => this.#canEndAt(connection, end))) continue
       const finding = inFull(this.#findingOf(connection)!)
       const reason = 'Your write has disturbed connections, and no recent Service or slice explains it.'
       return { ...finding, message: `${reason} ${finding.message}` }
