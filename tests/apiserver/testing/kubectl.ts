@@ -7,7 +7,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { yamlText } from '#kit/yaml.ts'
-import { DELETION_NAMESPACE } from '../../recordings/kubectl/older-wording.ts'
+
+/** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
+export const DELETION_NAMESPACE = /(?<= deleted) from \S+ namespace/g
 
 export interface KubectlResult {
   readonly code: number | null

@@ -4,9 +4,7 @@
  */
 import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { kubectlVersion } from '#testing/tools.ts'
-
-/** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
-export const DELETION_NAMESPACE = /(?<= deleted) from \S+ namespace/g
+import { DELETION_NAMESPACE } from '#tests/apiserver/testing/kubectl.ts'
 
 const CHANGES: readonly (readonly [RegExp, string])[] = [
   [DELETION_NAMESPACE, ''],
