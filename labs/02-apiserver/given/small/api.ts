@@ -93,8 +93,8 @@ export interface Api {
    * written.
    *
    * With `ref.isStatus`, only the status changes. Without it, all else changes, except what the server has set: `uid`,
-   * `creationTimestamp`, `deletionTimestamp`, `deletionGracePeriodSeconds` and a Service's `clusterIP`. Another `spec`
-   * for a pod is `invalid`.
+   * `creationTimestamp`, `deletionTimestamp`, `deletionGracePeriodSeconds` and a Service's `clusterIP`. A change of a
+   * pod's `spec` is `invalid`.
    */
   update(ref: Ref, object: ApiObject): Promise<Item>
 
