@@ -10,7 +10,7 @@
  * fails. If you name a FILE, such as labs/03-scheduler/src/queue.ts, the command tests the step that the file belongs
  * to. `--json` prints the result for scripts.
  *
- * `--seeds COUNT` runs the tests of a whole component, such as step 1.15 or 3.13, so many times, each time with new
+ * `--seeds COUNT` runs the tests of a step with an empty file, such as 1.15 or 3.13, so many times, each time with new
  * random numbers. It stops at the first failure, and prints a command with `--seed NUMBER`, which repeats that run.
  * Such a run gives no points.
  *

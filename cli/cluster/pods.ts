@@ -21,7 +21,7 @@ export async function explain(pod: string, { name, namespace }: { name: string; 
   checkApiServerIsStarted(name, state)
   if (state.small?.includes(3))
     throw new Error(
-      'The small scheduler cannot explain its choice. "explain" needs the big one, which "npm start" runs.',
+      'The small scheduler cannot explain its choice. "explain" needs the normal cluster, which "npm start" runs.',
     )
   const podName = podNameOf(pod)
   const scheduler = readCodeStatus(directory, state).find(({ component }) => component === 'kube-scheduler')
@@ -49,7 +49,7 @@ export async function journey(
 ): Promise<void> {
   if (hasSmallData(clusterDirectory(name))) {
     const start = startCommand(clusterDirectory('default'), ['--trace'])
-    throw new Error(`The small components record no journey. It needs the big ones: ${start}`)
+    throw new Error(`The small components record no journey. It needs the normal cluster: ${start}`)
   }
   const podName = podNameOf(pod)
   const { journeyOf } = await import('#pages/journey/journey-of.ts')

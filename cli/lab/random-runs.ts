@@ -20,7 +20,7 @@ export const MAX_SEED = 2 ** 31 - 1
 export const MAX_RUNS = 10_000
 const HISTORY_USAGE = '--history needs step 1.15, and takes no other option than --seed: npm run lab 1.15 -- --history'
 const SEEDS_USAGE =
-  '--seeds and --seed need one step with a whole component, and no other option, except that --seed works with -t. ' +
+  '--seeds and --seed need one step with an empty file, and no other option, except that --seed works with -t. ' +
   'For instance: npm run lab 1.15 -- --seeds 20'
 
 /** Returns the exit code. */

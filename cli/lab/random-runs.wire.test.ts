@@ -32,7 +32,7 @@ async function lab(words: string) {
 }
 
 it.each([
-  ['3.1 --seeds 2', 'need one step with a whole component'],
+  ['3.1 --seeds 2', 'need one step with an empty file'],
   ['1.15 --seeds 0', 'must be a whole number'],
   ['1.14 --history', '--history needs step 1.15'],
   ['1.15 --history', 'You have not begun step 1.15'],

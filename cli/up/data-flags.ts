@@ -49,7 +49,7 @@ export function withDataFlags(directory: ClusterDirectory, typed: TypedStart): C
     return [{ flag, note }]
   })
   if (hasSmallData(directory) && !isTyped('--small')) {
-    const note = `This start keeps --small, because the cluster "${directory.name}" is a small one. A big one needs another --name.`
+    const note = `This start keeps --small, because the cluster "${directory.name}" is a small one. A normal one needs another --name.`
     kept.push({ flag: '--small', note })
   }
   const start = withAdded(kept.map(({ flag }) => flag))

@@ -663,7 +663,7 @@ steps:
           Return false if `receivedSnapshot` is not null, or if `voters` does not include our ID. Otherwise, none of
           `entriesToApply(log, appliedIndex, commitIndex)` may have a `change`.
   - id: "1.14"
-    title: A whole etcd
+    title: A small etcd
     points: 30
     hours: 5
     whole: true

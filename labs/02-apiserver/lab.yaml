@@ -731,7 +731,7 @@ steps:
           covers the write; `write.namespaceLabels` is undefined or matches; and some item of `write.objectLabels`
           matches.
   - id: "2.19"
-    title: A whole API server
+    title: A small API server
     points: 30
     hours: 6
     whole: true

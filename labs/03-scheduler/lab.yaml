@@ -517,7 +517,7 @@ steps:
           'cheap', labels: { 'example.com/price': '45' } } })`. Give the nodes different names, and different values
           of your label.
   - id: "3.13"
-    title: A whole scheduler
+    title: A small scheduler
     points: 30
     hours: 5
     whole: true

@@ -743,7 +743,7 @@ steps:
           Return undefined if there is no claimRef with a uid, or if that is the uid of the claim. Otherwise return
           'Delete' if the policy is Delete, and 'Retain' if not.
   - id: "4.18"
-    title: A whole controller manager
+    title: A small controller manager
     points: 30
     hours: 6
     whole: true
@@ -893,7 +893,7 @@ steps:
           Treat all events alike, and decide from the objects. Tell an old Website from a new one with its name by the
           uid.
   - id: "4.20"
-    title: A whole Deployment controller
+    title: A small Deployment controller
     points: 15
     hours: 3
     star: true

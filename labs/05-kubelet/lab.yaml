@@ -481,7 +481,7 @@ steps:
           `NEW_DATA` to `DATA`; for each of `newNames`, a `link` with the target `${DATA}/${name}`; and a `remove` for
           each name of `present` that is neither `DATA` nor among `newNames`.
   - id: "5.15"
-    title: A whole kubelet
+    title: A small kubelet
     points: 30
     hours: 7.5
     whole: true

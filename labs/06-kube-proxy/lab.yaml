@@ -385,7 +385,7 @@ steps:
           `present`, write `-d` if there are no connections or the protocol is not TCP, and otherwise `-e … -w 0`,
           unless the weight is 0 already.
   - id: "6.14"
-    title: A whole kube-proxy
+    title: A small kube-proxy
     points: 30
     hours: 4.5
     whole: true

@@ -112,7 +112,7 @@ it('keeps the work of somebody who begins a later lesson from its checkpoint', a
 it('shows a chapter under way as its lesson, and reset starts it again', async () => {
   const overview = start('lab', 'small')
   await overview.end()
-  expect(overview.text()).toMatch(/3\.13 A whole scheduler lesson \d+ of \d+ /)
+  expect(overview.text()).toMatch(/3\.13 A small scheduler lesson \d+ of \d+ /)
   const record = readFileSync(join(root, RECORD_FILE), 'utf8')
   expect(await start('reset', 'scheduler').end()).toBe(0)
   expect(ownText()).toContain('NotImplemented')

@@ -29,7 +29,7 @@ export const start: StartProgram = async (argv) => {
     'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
     'max-pods <count>': ['number of pods that the node has room for', String(MAX_PODS)],
     'with-big <true|false>': [
-      'among the big components: hold back each pod with a field that it would ignore',
+      'in the normal cluster: hold back each pod with a field that it would ignore',
       'false',
     ],
     'cluster-dns <ip>': 'DNS server for pods. It needs --with-big and --root-dir, because the small cluster has none',

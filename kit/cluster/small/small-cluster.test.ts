@@ -39,7 +39,7 @@ describe('--small', () => {
     const small = clusterDirectory('demo', base)
     createDirectories(big)
     writeFileSync(big.layoutFile, '{}')
-    expect(() => claimDirectory(big, true)).toThrow('is a big one')
+    expect(() => claimDirectory(big, true)).toThrow('is a normal one')
     claimDirectory(big, false)
     claimDirectory(small, true)
     writeFileSync(small.layoutFile, '{}')

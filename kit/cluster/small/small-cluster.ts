@@ -31,7 +31,7 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
   }
   if (!isSmall || hasSmallData(directory)) return
   if (existsSync(layoutFile)) {
-    throw new Error(`The cluster "${name}" is a big one, and keeps its data. Give the small one another --name.`)
+    throw new Error(`The cluster "${name}" is a normal one, and keeps its data. Give the small one another --name.`)
   }
   createDirectories(directory)
   writeFileSync(join(root, 'small'), 'The data of this cluster is that of "npm start -- --small".\n')

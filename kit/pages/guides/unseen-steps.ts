@@ -12,7 +12,7 @@ export const unseenSteps: Readonly<Record<string, string>> = {
   '4.9': 'it has no cloud controller manager',
   '4.16': 'its pods use no CPU time',
   '4.19': 'no operator runs in it',
-  '4.20': 'its Deployments belong to the big controller',
+  '4.20': 'its Deployments belong to the normal cluster’s controller',
   '5.8': 'its containers are simulated, and their logs do not pass through this code',
   '5.11': 'its nodes have enough memory and disk space',
   '5.14': 'nobody can read the files of its containers',

@@ -27,7 +27,7 @@ export const SOURCE_OF_SIGNAL = 'kit/core/contracts/component-context.ts (Contex
 
 /** The beginning of the rule of each scene that is about `admitPods`. */
 export const RULE_OF_ADMISSION =
-  'The API server of a big cluster adds fields to each new pod: a service account, a volume with its token, a mount ' +
+  'The API server of the normal cluster adds fields to each new pod: a service account, a volume with its token, a mount ' +
   'of that volume in each container, two tolerations, and a priority.'
 export const SOURCE_OF_ADMISSION = 'Kubernetes documentation "Admission Control in Kubernetes"'
 

@@ -13,7 +13,7 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
     flags: 'mine= runtime= detach small',
     run(args, { cluster, out }) {
       out('The simulated cluster is running already.\n')
-      if (args.has('small') && !cluster.isSmall) out('--small has no effect here: this cluster is the big one.\n')
+      if (args.has('small') && !cluster.isSmall) out('--small has no effect here: this cluster is the normal one.\n')
       if (args.has('mine')) out('--mine has no effect here: the page chooses between the solutions and your code.\n')
     },
   },
@@ -47,7 +47,7 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
     usage: 'POD',
     flags: 'n|namespace=',
     async run(args, { cluster: { client, isSmall, spreadsByDefault }, out }) {
-      if (isSmall) fail('The small scheduler cannot explain its choice. "explain" needs the big cluster.')
+      if (isSmall) fail('The small scheduler cannot explain its choice. "explain" needs the normal cluster.')
       const name = args.words[0]?.replace(/^(pods?|po)\//, '') ?? fail('Name a pod, such as pod/web-1.')
       const pod = await client.get<Pod>(resources.pods, { namespace: args.get('namespace') ?? 'default', name })
       const nodes = await client.list<Node>(resources.nodes)

@@ -47,7 +47,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
         },
       }),
       scene('a pod with the fields of admission gets a node', SOURCE_OF_ADMISSION, {
-        scenario: 'A user creates a plain pod in a big cluster.',
+        scenario: 'A user creates a plain pod in the normal cluster.',
         rule: `${RULE_OF_ADMISSION} None of them keeps the pod from a node.`,
         async play(world) {
           world.admitPods()

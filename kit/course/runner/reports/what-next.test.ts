@@ -113,7 +113,7 @@ it('leads from a whole step to its experiment, and to the next empty file or the
   const [scheduler, controllers] = emptyFileSteps(labs)
   expect(endOfWholeStep(scheduler!, controllers, paint)).toEqual([
     'Step 3.13 passes.   See it in the cluster: npm run guide 3.13 see',
-    'Next: npm run lab 4.18  A whole controller manager',
+    'Next: npm run lab 4.18  A small controller manager',
   ])
   expect(endOfWholeStep(scheduler!, undefined, paint)[1]).toContain('Next: npm run finale -- --exam ')
 })

@@ -72,7 +72,7 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a pod counts although it has more than its template', SOURCE_OF_ADMISSION, {
-      scenario: 'In a big cluster, a ReplicaSet wants two pods, and later three. Its template has one toleration.',
+      scenario: 'In the normal cluster, a ReplicaSet wants two pods, and later three. Its template has one toleration.',
       rule: `${RULE_OF_ADMISSION} So a pod differs from its template. Know the pods of a ReplicaSet by their owner.`,
       async play(world, judge) {
         world.admitPods()

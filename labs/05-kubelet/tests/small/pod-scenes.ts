@@ -66,7 +66,7 @@ export function podScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a pod with the fields of admission runs', SOURCE_OF_ADMISSION, {
-      scenario: 'A user creates a plain pod in a big cluster, and it is bound to your node.',
+      scenario: 'A user creates a plain pod in the normal cluster, and it is bound to your node.',
       rule: `${RULE_OF_ADMISSION} Run such a pod like any other. You need not mount the volume.`,
       async play(world) {
         world.admitPods()
