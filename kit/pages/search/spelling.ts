@@ -6,6 +6,8 @@ import type { Section } from './sections.ts'
 
 /** A longer word is a generated name. */
 const WORD = /\b[a-z]{3,30}\b/gi
+/** Such as `CreateContainerError`, which lacks no space. */
+const NAME_IN_CODE = /[a-z][A-Z]/
 /** A longer query was pasted, and so has no typing mistakes. */
 const MAX_WORDS = 8
 
@@ -50,7 +52,7 @@ export function suggestSpelling(query: string, vocabulary: Vocabulary): string |
     const counts = vocabulary.counts()
     const swaps = [...word.slice(1)].map((next, at) => word.slice(0, at) + next + word[at] + word.slice(at + 2))
     const corrected = mostCommon(swaps, counts) ?? mostCommon(oneEditAway(word, counts), counts)
-    return corrected ?? asTwoWords(word, counts) ?? typed
+    return corrected ?? (NAME_IN_CODE.test(typed) ? undefined : asTwoWords(word, counts)) ?? typed
   })
   return suggestion === query ? undefined : suggestion
 }

@@ -1,7 +1,7 @@
 /** The only part of a puzzle that every reader loads. It fetches the rest: at a click, or at once on a puzzle's screen. */
 import { onStorageChange } from '../../saved-work/page/storage.ts'
 import { loadScript } from '../../workers/page/load-script.ts'
-import { isPuzzleSolved, markPuzzleSolved, savedLines } from './saved-puzzles.ts'
+import { isPuzzleSolved, markPuzzleSolved, savedLines, saveSetting } from './saved-puzzles.ts'
 
 export function offerPuzzle(): void {
   noteGoalOfChapter()
@@ -64,10 +64,16 @@ async function open(place: HTMLElement, status: Element, note: readonly Node[] =
   place.dispatchEvent(new Event('open-puzzle'))
 }
 
-/** A reader who reaches the goal of a chapter's switches has solved that puzzle. */
+/** A reader who reaches the goal of a chapter's switches has solved that puzzle, which then opens with this setting. */
 function noteGoalOfChapter(): void {
   document.addEventListener('change', ({ target }) => {
     const figure = (target as Element).closest<HTMLElement>('.sw-with-goal')
-    if (figure && !figure.querySelector('.sw-score .sw-missed')) markPuzzleSolved(figure.dataset.chapter!)
+    if (!figure || figure.querySelector('.sw-score .sw-missed')) return
+    const setting = [...figure.querySelectorAll<HTMLInputElement>('input:checked')].map(({ name, value }) => [
+      name,
+      value,
+    ])
+    saveSetting(figure.dataset.chapter!, String(new URLSearchParams(setting)))
+    markPuzzleSolved(figure.dataset.chapter!)
   })
 }

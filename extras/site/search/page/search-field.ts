@@ -62,8 +62,22 @@ async function show(field: HTMLInputElement, found: HTMLElement): Promise<void> 
   }
   if (field.value !== typed) return
   const answer = (globalThis as { kitSearch?: Search }).kitSearch!(typed)
-  status.textContent = noteOn(answer)
+  const { suggestion } = answer
+  status.replaceChildren(suggestion ? offerOf(suggestion, noteOn(answer), field) : noteOn(answer))
   found.querySelector('div')!.replaceChildren(...listsOf(answer, MAX_PASSAGES).flatMap(list))
+}
+
+/** A button that searches for the suggested spelling. */
+function offerOf(suggestion: string, words: string, field: HTMLInputElement): HTMLElement {
+  const offer = html('button', { type: 'button' }, words)
+  offer.addEventListener('click', (event) => {
+    // A click that reaches the document would close the list.
+    event.stopPropagation()
+    field.value = suggestion
+    field.focus({ preventScroll: true })
+    field.click()
+  })
+  return offer
 }
 
 function list({ heading, hits }: HitList): HTMLElement[] {
