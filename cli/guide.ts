@@ -23,7 +23,7 @@ import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded
 import { frontPageOf, splitFrontPage } from '#course/guides/guide-files.ts'
 import { INDEX, PROLOGUE, type Stop, withoutBuilderParts } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
-import { type Routes, readRoutes, waysOn } from '#course/guides/routes.ts'
+import { EXAMINATION, type Routes, readRoutes, waysOn } from '#course/guides/routes.ts'
 import { experimentIn, guideOfStep, readForTerminal, wholeGuide } from '#course/guides/terminal-pages.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -65,9 +65,9 @@ export async function main(args: string[]): Promise<number> {
 }
 
 /** Whatever else one types is a search. A wrong number of a lab or of a step gets the list of those that exist. */
-function namesPage(labs: readonly Lab[], { path, forBuilders }: Routes, [name, answer, ...rest]: string[]): boolean {
+function namesPage(labs: readonly Lab[], { path, labStops }: Routes, [name, answer, ...rest]: string[]): boolean {
   if (name === undefined) return true
-  const names = [...[...path, ...forBuilders.values()].map(({ id }) => id), ...labs.map((lab) => lab.name)]
+  const names = [...[...path, ...labStops].map(({ id }) => id), ...labs.map((lab) => lab.name)]
   if (rest.length > 0) return false
   return LAB_OR_STEP.test(name) || (names.includes(name) && (answer === undefined || PART_OF_PAGE.test(answer)))
 }
@@ -90,8 +90,8 @@ interface ChosenPage extends Pick<Stop, 'id' | 'source'> {
   read(): string
 }
 
-function choosePage(labs: readonly Lab[], { path, forBuilders }: Routes, name: string | undefined): ChosenPage {
-  const stop = [...path, ...forBuilders.values()].find(({ id }) => id === (name ?? PROLOGUE.id))
+function choosePage(labs: readonly Lab[], { path, labStops }: Routes, name: string | undefined): ChosenPage {
+  const stop = [...path, ...labStops].find(({ id }) => id === (name ?? PROLOGUE.id))
   const isStep = labs.some(({ steps }) => steps.some(({ id }) => id === name))
   if (stop && !isStep) return { ...stop, read: () => textOf(stop) }
   const { lab, step } = selectLab(labs, name, 'guide')
@@ -109,7 +109,8 @@ function textOf({ id, source }: Stop): string {
 
 /** A page ends with the commands for the following ones. A single answer does not. */
 function lastLines(routes: Routes, id: string, answer: string | undefined): string {
-  const ways = waysOn(routes, id).map(({ label, title, to }) => `**${label}:** ${title}\\\n\`npm run guide ${to.id}\``)
+  const commandFor = (to: Stop) => (to === EXAMINATION ? 'npm run finale -- --exam' : `npm run guide ${to.id}`)
+  const ways = waysOn(routes, id).map(({ label, title, to }) => `**${label}:** ${title}\\\n\`${commandFor(to)}\``)
   const isWholePage = answer === undefined || answer === 'all'
   return isWholePage && ways.length > 0 ? ['', '---', ...ways].join('\n\n') : ''
 }

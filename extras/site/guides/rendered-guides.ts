@@ -19,7 +19,7 @@ import type { CodeLinks } from './added-links.ts'
 import { coreEnding } from './core-ending.ts'
 import { withLabParts } from './lab-parts.ts'
 import type { Renderer } from './render-guide.ts'
-import { stepProgress, stepScreen } from './step-screen.ts'
+import { afterEmptyFile, stepProgress, stepScreen } from './step-screen.ts'
 
 export interface Guides {
   readonly root: string
@@ -70,7 +70,8 @@ function withNeighbours(
     const article = () => (lab ? withLabParts(textOf(page), page.file, { lab, labs: catalog, chapters }) : textOf(page))
     // The contents list the labs by number, but a builder takes them in the suggested order.
     const nextLab = page.id?.endsWith('-questions') ? book.routes.forBuilders.get(page.id) : undefined
-    const way = nextLab ? [...tour.slice(0, at + 1), { file: labPage(nextLab.id), title: nextLab.title }] : tour
+    const next = nextLab ? { file: labPage(nextLab.id), title: nextLab.title } : step && afterEmptyFile(catalog, step)
+    const way = next ? [...tour.slice(0, at + 1), next] : tour
     const html = () => `<article>\n${article()}</article>\n${linksOnward(page, way, book.routes)}`
     if (!lab || !step) return { ...page, html }
     return {

@@ -12,6 +12,7 @@ import { escapeHtml } from '#pages/escape-html.ts'
 import { type Book, readingPage, readingTime } from '#pages/guides/book.ts'
 import { lessonPage, openingPage } from '../course-data/chapter-data.ts'
 import { labCard } from '../guides/lab-parts.ts'
+import { emptyFilesOffer } from './empty-files-offer.ts'
 import { livingClusterMarkup } from './living-cluster-markup.ts'
 
 const DOORS = [
@@ -49,6 +50,7 @@ ${firstLab ? wayToLab(firstLab) : ''}
 </div>
 <p class="shortcut">You write TypeScript in your browser, with no installation and no account. Reading alone takes about
 ${readingTime(book.path)}. <a data-continue-reading href="${book.path[0]!.file}">Read the book</a></p>
+${emptyFilesOffer(labs)}
 ${hasPage(readingPage(LAST_PART.id)) ? SHORTCUT : ''}
 </div>
 ${livingClusterMarkup(chapters)}

@@ -12,6 +12,7 @@ import { escapeHtml } from '#pages/escape-html.ts'
 import { lessonPage, openingPage, partEndingPage } from '../course-data/chapter-data.ts'
 import { stepLists } from '../guides/lab-parts.ts'
 import type { IncidentPage } from '../incidents/incident-pages.ts'
+import { emptyFilesOffer } from './empty-files-offer.ts'
 
 export function mapPage(
   chapters: readonly Chapter[],
@@ -27,6 +28,7 @@ export function mapPage(
 <h1>The map</h1>
 <p>${waysIn.join(' ')} Then do the core of each lab, in the order below. You can open anything at any time. All times are
 estimates.</p>
+${emptyFilesOffer(labs)}
 <p>You can also follow the labs without writing code. <a href="read.html" data-continue-reading>Read the book</a></p>
 <section id="lessons" data-counts="lessons">
 <h2>First: the lessons <span class="count"></span></h2>

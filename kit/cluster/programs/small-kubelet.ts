@@ -28,10 +28,7 @@ export const start: StartProgram = async (argv) => {
     'pod-cidr <cidr>': ["CIDR of this node's pods", REQUIRED],
     'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
     'max-pods <count>': ['number of pods that the node has room for', String(MAX_PODS)],
-    'with-big <true|false>': [
-      'in the normal cluster: hold back each pod with a field that it would ignore',
-      'false',
-    ],
+    'with-big <true|false>': ['in the normal cluster: hold back each pod with a field that it would ignore', 'false'],
     'cluster-dns <ip>': 'DNS server for pods. It needs --with-big and --root-dir, because the small cluster has none',
     'cluster-domain <name>': ['DNS domain of the cluster', 'cluster.local'],
     'root-dir <path>': "folder for the pods' resolv.conf",

@@ -15,7 +15,7 @@ export function withoutPathLinks(markdown: string): string {
 
 /** @param source the path of the page's file from the root */
 export function withPathLinks(markdown: string, source: string, routes: Routes): string {
-  const stops = [...routes.path, ...routes.forBuilders.values()]
+  const stops = [...routes.path, ...routes.labStops]
   const link = (title: string, to: Stop) => `[${title}](${posix.relative(posix.dirname(source), to.source)})`
   const stop = stops.find((each) => each.source === source)
   const ways = stop ? waysOn(routes, stop.id) : []

@@ -1,18 +1,27 @@
 /**
  * The two routes through the guides. A builder follows a lab's core, and then goes on to the next lab. A reader follows
- * the book. The Markdown, the terminal and the site all take the way on, and its name, from here.
+ * the book. The steps with an empty file lead to each other, and then to the examination. The Markdown, the terminal and
+ * the site all take the way on, and its name, from here.
  */
-import { guideSection, type Lab } from '../catalog.ts'
+import { emptyFileSteps, guideSection, type Lab } from '../catalog.ts'
 import { inSuggestedOrder, isInCore } from '../core.ts'
 import { readLabPages } from './guide-files.ts'
 import { EPILOGUE, readingPath, type Stop, titleOf, wayOn } from './reading-path.ts'
 
 export const FOR_BUILDERS = 'Next for builders'
 export const IN_THE_BOOK = 'Next in the book'
+/** The end of the way from empty files. */
+export const EXAMINATION: Stop = {
+  id: 'examination',
+  title: 'The examination',
+  source: 'docs/empty-files.md#the-examination',
+}
 
 export interface Routes {
   /** All stops of the book. */
   readonly path: readonly Stop[]
+  /** All pages of the labs. */
+  readonly labStops: readonly Stop[]
   /** Where a builder goes from a page, by its id. */
   readonly forBuilders: ReadonlyMap<string, Stop>
 }
@@ -39,7 +48,10 @@ export function readRoutes(root: string, labs: readonly Lab[]): Routes {
     const afterCore = endOfCore && forBuilders.get(endOfCore.id)
     if (afterCore) forBuilders.set(`${lab.number}-experiment`, afterCore)
   }
-  return { path: readingPath(root, labs), forBuilders }
+  const labStops = guides.flatMap(({ stops }) => stops)
+  const emptyFiles = emptyFileSteps(labs).flatMap((step) => labStops.filter(({ id }) => id === step.id))
+  for (const [index, { id }] of emptyFiles.entries()) forBuilders.set(id, emptyFiles[index + 1] ?? EXAMINATION)
+  return { path: readingPath(root, labs), labStops, forBuilders }
 }
 
 /** The ways on from a page, with the builder's first. The chapters in depth come before the way that passes them by. */

@@ -74,7 +74,7 @@ export interface Host {
   installSnapshot(snapshot: Snapshot): void
   /** Sends a message, which the network may lose, delay, repeat or reorder. */
   send(message: Message): void
-  /** Hands a committed entry to the store. Each entry must come once, in the order of the log, also if it is a no-op. */
+  /** Hands a committed entry to the store. Each entry must come once, in the order of the log, even if it is a no-op. */
   apply(entry: Entry): void
   /** Allows the read with this id. The host answers it from a store that has applied at least the entries up to `index`. */
   confirmRead(id: string, index: number): void

@@ -9,7 +9,7 @@ import type { ContainerStatus, PodSandbox, RuntimeService } from '#kit/contracts
 /** Both lists begin with the newest. */
 export interface RuntimePodStatus {
   readonly sandboxes: readonly PodSandbox[]
-  /** All containers that the runtime still has, also init containers and earlier attempts. */
+  /** All containers that the runtime still has, including init containers and earlier attempts. */
   readonly containers: readonly ContainerStatus[]
 }
 

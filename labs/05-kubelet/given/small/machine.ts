@@ -17,12 +17,12 @@ export interface Machine {
 export interface Runtime {
   /** Of one pod, or of all. The oldest comes first. Each sandbox is frozen. */
   listSandboxes(podUid?: string): Promise<Sandbox[]>
-  /** Starts a new sandbox with a free address, also if the pod has one already. Returns its id. */
+  /** Starts a new sandbox with a free address, even if the pod has one already. Returns its id. */
   runSandbox(pod: Stored<Pod>): Promise<string>
   /** Kills its containers at once, and removes them, too. */
   removeSandbox(id: string): Promise<void>
   /**
-   * Pulls the image, and creates a new container, also if there is one with this name. It does not run yet. Returns its
+   * Pulls the image, and creates a new container, even if there is one with this name. It does not run yet. Returns its
    * id.
    */
   createContainer(sandboxId: string, spec: Container): Promise<string>
