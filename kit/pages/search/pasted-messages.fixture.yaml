@@ -8,7 +8,7 @@ tuned:
     answers: [read-3.7.html#when-no-node-fits]
   - message: 'Warning Failed 30s kubelet Failed to pull image "registry.example.com/worker:1.4.2": manifest unknown: manifest unknown'
     source: https://themissingmanual.dev/guides/kubectl-day-to-day/3
-    answers: [read-5.4.html#predict-how-long-the-shop-stays-closed]
+    answers: [read-5.4.html#when-an-image-cannot-be-pulled]
   - message: 'Error from server (AlreadyExists): error when creating "kubedemo-deployment.yaml": deployments.extensions "myvertx" already exists'
     source: https://github.com/burrsutter/kube4docker/issues/2
     answers: [read-2.3.html#two-writers-one-object]
@@ -20,7 +20,7 @@ tuned:
     answers: [read-storage.html#claims-volumes-and-classes]
   - message: 'Error from server (BadRequest): container "app" in pod "app-pod" is waiting to start: image can''t be pulled'
     source: https://github.com/aws-samples/aws-workshop-for-kubernetes/issues/114
-    answers: [read-5.4.html#predict-how-long-the-shop-stays-closed]
+    answers: [read-5.4.html#when-an-image-cannot-be-pulled]
   - message: Couldn't find key options in Secret jenkins/jenkins
     source: https://github.com/GoogleCloudPlatform/continuous-deployment-on-kubernetes/issues/89
     answers: [read-settings.html#variables-volumes-and-subpath]
