@@ -133,7 +133,7 @@ function printPage(book: Book, textOf: TextOf, terms: readonly Term[]): string {
 <article>
 <h1>${BOOK_TITLE}</h1>
 <p class="byline">This page has the whole book, with open answers. Print it, or save it as a PDF, with your browser.</p>
-<p>This book is part of the course Brain &amp; Muscle. The other steps, the incidents and the files that it mentions are
+<p>This book is part of the course Brain &amp; Muscle. The optional steps, the incidents and the files that it mentions are
 on the course's site and in its repository.</p>
 ${tableOfContents({ ...book, extensions: [] })}
 <section class="book-chapter"><h2><a href="#glossary">Glossary</a></h2></section>
