@@ -46,6 +46,10 @@ export const ACCEPTED: readonly AcceptedDifference[] = [
     reason: 'The scheduler decides which pods are on a node.',
   },
   {
+    text: /^[+-] .*ScalingReplicaSet .*Scaled down replica set web-<hash> from (2 to [01]|1 to 0)$/,
+    reason: 'The last two old pods of a rollout go in one step or in two, depending on when the new ones become ready.',
+  },
+  {
     text: /^\+ kube-system {2}configmap\/extension-apiserver-authentication {2}/,
     reason: 'The recorded API server took no client certificates, so it had no authority to publish.',
   },
