@@ -270,16 +270,16 @@ uid:
     edits: [["metadata: { name, uid }", "metadata: { name }"], ["const binding = {", "if ((await client.get(resources.pods, { namespace, name })).metadata.uid !== uid) return; const binding = {"]]
 no-answer:
   - wrong: never sends a binding again
-    edits: [["{ node, isBound: false }", "{ node, isBound: true }"]]
-  - wrong: chooses anew for a pod whose binding has failed
-    edits: [["nodeOf(pod) ?? choose(pod)", "choose(pod) ?? nodeOf(pod)"]]
+    edits: [["isBound: false }", "isBound: true }"]]
+  - wrong: never chooses again
+    edits: [["const node = choose(pod)", "const node = nodesOf(pod)[0] ?? choose(pod)"]]
+    fails: the node is unschedulable
   - wrong: sends a binding again that has not failed
     edits: [[" || assumed.get(uid)?.isBound", ""]]
     fails: You have bound web, and then you have sent another binding for it
   - wrong: forgets the assumption, and asks again for another node
-    edits: [["const node = nodeOf(pod) ?? choose(pod)", "if (!assumed.get(uid)?.isBound) assumed.delete(uid); const node = nodeOf(pod) ?? choose(pod)"]]
-    fails: the node has cpu 1, and its pods \(a, agent, b\) now request 2000m
-second-choice:
+    edits: [["const node = choose(pod)", "if (!assumed.get(uid)?.isBound) assumed.delete(uid); const node = choose(pod)"]]
+    fails: now request 2000m
   - wrong: keeps the room only on the newest node
     edits: [["[...nodesOf(pod), node]", "[node]"]]
     fails: now request 2000m
