@@ -4,7 +4,7 @@ import type { Random } from '#simulators/random.ts'
 import type { SeenRequest } from './fake-api-server.ts'
 import type { FakeCluster } from './fake-cluster.ts'
 import { isWrite, type Mishap } from './fake-connection.ts'
-import type { Fault } from './random-stage.ts'
+import type { BegunFault, Fault } from './random-stage.ts'
 
 export interface ApiUse {
   /** The kinds that the component gets, lists or watches. */
@@ -13,8 +13,6 @@ export interface ApiUse {
   readonly watches?: readonly Resource[]
   /** The kinds that it writes. Without any, there are no faults of writes. */
   readonly writes: readonly Resource[]
-  /** Cuts off the world's other clients during an outage, until the returned function is called. */
-  readonly cutOffOthers?: () => () => void
 }
 
 const MINUTE_MS = 60_000
@@ -25,6 +23,14 @@ export const LATEST_REQUEST_MS = MINUTE_MS
 export function apiFaults(world: FakeCluster, use: ApiUse): Record<string, Fault> {
   const ofReads = Object.entries(faultsOfReads(world, use)).map(([name, fault]) => [name, blinding(world, fault)])
   return { ...Object.fromEntries(ofReads), ...(use.writes.length > 0 && faultsOfWrites(world, use)) }
+}
+
+/** The API server is out of reach, or has lost its store, and then answers each request with an error. */
+export function beginOutage(world: FakeCluster, random: Random): Required<BegunFault> {
+  if (random.chance(0.6)) return { text: 'cannot be reached', end: world.disconnect() }
+  const end = world.addMishaps(() => ({ type: 'refused with 500' }))
+  world.cutWatches()
+  return { text: 'answers all requests with the code 500', end }
 }
 
 /** While the fault lasts, the rules excuse a cache that learns nothing. */
@@ -47,7 +53,7 @@ function blinding(world: FakeCluster, fault: Fault): Fault {
   }
 }
 
-function faultsOfReads(world: FakeCluster, { reads, watches = reads, cutOffOthers }: ApiUse): Record<string, Fault> {
+function faultsOfReads(world: FakeCluster, { reads, watches = reads }: ApiUse): Record<string, Fault> {
   const { server } = world
   return {
     lag: {
@@ -65,15 +71,8 @@ function faultsOfReads(world: FakeCluster, { reads, watches = reads, cutOffOther
     outage: {
       longestMs: 10 * MINUTE_MS,
       begin(random) {
-        const reconnect = world.disconnect()
-        const reconnectOthers = random.chance(0.7) ? cutOffOthers?.() : undefined
-        return {
-          text: reconnectOthers ? 'nobody can reach the API server' : 'your component cannot reach the API server',
-          end() {
-            reconnect()
-            reconnectOthers?.()
-          },
-        }
+        const { text, end } = beginOutage(world, random)
+        return { text: `the API server ${text}`, end }
       },
     },
     'failed reads': {
@@ -155,8 +154,8 @@ function faultsOfWrites(world: FakeCluster, { writes }: ApiUse): Record<string, 
     })
 
   return {
-    'writes that do not happen': failedWrites('lost request', 'refused with 500', 'unstored with 504'),
-    'writes that happen': withLag(failedWrites('lost answer', 'stored with 504')),
+    'writes that do not happen': failedWrites('lost request', 'refused with 500', 'unstored with 5xx'),
+    'writes that happen': withLag(failedWrites('lost answer', 'stored with 5xx')),
     'late writes': { ...failedWrites('late request'), longestMs: 4 * MINUTE_MS },
     'crashes after writes': {
       longestMs: 2 * MINUTE_MS,
@@ -180,9 +179,9 @@ function faultsOfWrites(world: FakeCluster, { writes }: ApiUse): Record<string, 
 const MISHAPS: Readonly<Record<Mishap['type'], string>> = {
   'lost request': 'are lost on their way',
   'refused with 500': 'fail with the code 500',
-  'unstored with 504': 'fail with the code 504, and are not stored',
+  'unstored with 5xx': 'fail with a code of 500 or more, and are not stored',
   'lost answer': 'are stored, but their answers are lost',
-  'stored with 504': 'are stored, but fail with the code 504',
+  'stored with 5xx': 'are stored, but fail with a code of 500 or more',
   'late request': 'fail with a ConnectionError, and reach the API server up to a minute later',
 }
 

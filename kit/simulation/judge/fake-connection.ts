@@ -17,15 +17,15 @@ import type { Judge } from './judge.ts'
 import { SERVER, type SentMessage, YOU } from './messages.ts'
 import { ToldObjects } from './told-objects.ts'
 
-/** What goes wrong with one request. After all but a 500, the component cannot know whether a write has happened. */
+/** What goes wrong with one request. The component cannot know whether a write has happened. */
 export interface Mishap {
   readonly type:
     | 'lost request'
     | 'lost answer'
     | 'late request'
     | 'refused with 500'
-    | 'unstored with 504'
-    | 'stored with 504'
+    | 'unstored with 5xx'
+    | 'stored with 5xx'
   /** For a late request: how long after its sending it reaches the API server. */
   readonly lateMs?: number
 }
@@ -40,6 +40,14 @@ export interface Refusal {
 
 /** After this time, a client gives up on a request that the scene has lost. */
 const LOST_AFTER_MS = 1_000
+/** The API server, its store, or a proxy before it has given up. The requests get these in turn. */
+const UNCERTAIN_ERRORS = [
+  [504, 'Timeout'],
+  [503, 'ServiceUnavailable'],
+  [504, 'Timeout'],
+  [500, 'InternalError'],
+  [504, 'Timeout'],
+] as const
 const READS: readonly SeenRequest['verb'][] = ['get', 'list', 'watch']
 
 export class FakeConnection {
@@ -124,7 +132,7 @@ export class FakeConnection {
     if (isWrite(request)) this.#underWay.set(call.number, [messages.send(YOU, SERVER, text)])
     if (mishap?.type === 'late request') this.#sendLate(call, mishap.lateMs ?? 0)
 
-    const arrives = !mishap || mishap.type === 'lost answer' || mishap.type === 'stored with 504'
+    const arrives = !mishap || mishap.type === 'lost answer' || mishap.type === 'stored with 5xx'
     const sending = arrives ? this.#link.send(process, call) : Promise.resolve(undefined)
     const answer = await sending.finally(() => this.#loseMessagesOf(call.number))
     if (mishap || answer?.kind !== 'object') {
@@ -167,18 +175,19 @@ export class FakeConnection {
 
   async #fail(process: Process, call: JudgedCall, type: Mishap['type']): Promise<never> {
     const request = `your request to ${sentenceOf(this.requests[call.number]!)}`
+    const [code, reason] = UNCERTAIN_ERRORS[call.number % UNCERTAIN_ERRORS.length]!
     const notes = {
       'lost request': `${request} is lost`,
       'lost answer': `the answer to ${request} is lost`,
       'late request': `${request} is held up on its way`,
       'refused with 500': `${request} fails with the code 500`,
-      'unstored with 504': `${request} fails with the code 504`,
-      'stored with 504': `${request} has arrived, but fails with the code 504`,
+      'unstored with 5xx': `${request} fails with the code ${code}`,
+      'stored with 5xx': `${request} has arrived, but fails with the code ${code}`,
     }
     this.#judge.note(notes[type])
     await process.sleep(LOST_AFTER_MS)
     if (type === 'refused with 500') throw new StatusError(500, 'InternalError', 'the API server has failed')
-    if (type.endsWith('504')) throw new StatusError(504, 'Timeout', 'the store has not answered in time')
+    if (type.endsWith('5xx')) throw new StatusError(code, reason, 'the store has not answered in time')
     throw new ConnectionError(`${call.method} ${call.path}: no answer`)
   }
 

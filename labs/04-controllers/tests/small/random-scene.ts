@@ -1,6 +1,6 @@
 /** Stage 7: the planner chooses the faults. The changes are in `changes.ts`, and the deadlines in `debts.ts`. */
 import { resources } from '#kit/api/resources.ts'
-import { apiFaults } from '#simulation/judge/api-faults.ts'
+import { apiFaults, beginOutage } from '#simulation/judge/api-faults.ts'
 import { type Fault, playFaults } from '#simulation/judge/random-stage.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { changesOf, MORTAL_NODES } from './changes.ts'
@@ -50,7 +50,6 @@ function faultsOf(world: ControllersWorld): Record<string, Fault> {
   const use = {
     reads: [pods, replicaSets, services, endpointSlices, nodes, leases],
     writes: [pods, replicaSets, endpointSlices, nodes],
-    cutOffOthers: () => world.kubelets.cutOff(),
   }
   const ofApi = apiFaults(world, use)
   return {
@@ -75,10 +74,11 @@ function faultsOf(world: ControllersWorld): Record<string, Fault> {
 function outagesOf(world: ControllersWorld, outage: Fault): Record<string, Fault> {
   const outageForAll: Fault = {
     ...outage,
-    begin() {
-      const endings = [world.disconnect(), world.kubelets.cutOff(), world.sight.blind()]
+    begin(random) {
+      const { text, end: endOutage } = beginOutage(world, random)
+      const endings = [endOutage, world.kubelets.cutOff(), world.sight.blind()]
       return {
-        text: 'nobody can reach the API server',
+        text: `the API server ${text}, and the kubelets are hit, too`,
         end() {
           for (const end of endings) end()
         },

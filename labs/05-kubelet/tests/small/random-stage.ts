@@ -4,6 +4,7 @@ import { resources } from '#kit/api/resources.ts'
 import { apiFaults } from '#simulation/judge/api-faults.ts'
 import { type Change, type Fault, playFaults } from '#simulation/judge/random-stage.ts'
 import type { Random } from '#simulators/random.ts'
+import { readyOf } from './checks.ts'
 import { debtsOf, debtsWithoutApiServer } from './debts.ts'
 import { statusProblem } from './rules.ts'
 import { RUNTIME_CALLS } from './runtime.ts'
@@ -106,6 +107,12 @@ function changesOfPods(world: KubeletWorld): Record<string, Change> {
       const exitCode = random.below(2)
       world.exit(pod, exitCode, name)
       return `the container "${name}" of the pod ${nameOf(pod)} exits with the code ${exitCode}`
+    }),
+    'mark of a controller': changePod((pod) => {
+      if (readyOf(pod) !== 'True') return undefined
+      const conditions = [{ type: 'Ready', status: 'False' }]
+      world.change<Pod>(resources.pods, objectKey(pod), ({ status }) => Object.assign(status!, { conditions }))
+      return `a controller marks the pod ${nameOf(pod)} as not ready`
     }),
     label: {
       ...changePod((pod, _, repetition) => {
