@@ -81,7 +81,7 @@ describe('the overview', () => {
     expect(text.match(/(?<=Lab )\d/g)?.join('')).toBe('345621')
     for (const way of WAYS_IN) expect(text).toContain(way)
     expect(text).not.toContain('★')
-    expect(text).toMatch(/Small Deployment controller +npm run lab 4\.20 +0 of 15 points/)
+    expect(text).toMatch(/A small Deployment controller +npm run lab 4\.20 +0 of 15 points/)
   })
 
   it('lists the steps only of what is begun', () => {
