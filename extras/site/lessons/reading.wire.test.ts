@@ -140,7 +140,7 @@ describeWith(['chromium'], 'the page of a lesson', () => {
     await site.page.click('#take-checkpoint')
     await tools().waitForText('#all-faults', 'Everything goes wrong at once.')
     await site.page.click('#events')
-    expect(await text('.lesson-timeline')).toContain('killed')
+    expect(await text('.lesson-timeline')).toMatch(/for \d+ s: /)
     await site.page.focus('#run')
     await site.page.keyboard.press('Tab')
     expect(await text(':focus')).toMatch(/^Next/)
