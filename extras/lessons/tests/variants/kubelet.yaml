@@ -400,7 +400,13 @@ half-done:
           if (!sandbox) return isOver
       - ["return runtime.createContainer(sandbox.id, spec)", "await runtime.createContainer(sandbox.id, spec).then(runtime.startContainer, ignore)"]
       - ["spec?.restartPolicy !== 'Always'", "(spec?.restartPolicy ?? 'Always') !== 'Always'"]
-      - ["pod?.metadata.deletionGracePeriodSeconds", "pod?.metadata.deletionGracePeriodSeconds ?? 2"]
+      - ["const { id, podUid } of", "const { id, podUid, containers } of"]
+      - - "if (!isWanted) await runtime.removeSandbox(id)"
+        - |-
+          if (isWanted || followed.has(id)) continue
+          followed.add(id)
+          const stopped = Promise.all(containers.map((each) => runtime.stopContainer(each.id, 2)))
+          void stopped.then(() => runtime.removeSandbox(id)).catch(() => followed.delete(id))
       - - "    await client\n      .patch(resources.nodes"
         - |-
           const node = await client.get<{ status?: object }>(resources.nodes, { name }).catch(ignore)
