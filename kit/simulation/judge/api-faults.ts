@@ -18,7 +18,7 @@ export interface ApiUse {
 const MINUTE_MS = 60_000
 const LAG_OF_OVERLOAD_MS = 10_000
 /** An API server gives up on a request after a minute, so no request is carried out later than that. */
-export const LATEST_REQUEST_MS = MINUTE_MS
+const LATEST_REQUEST_MS = MINUTE_MS
 
 export function apiFaults(world: FakeCluster, use: ApiUse): Record<string, Fault> {
   const ofReads = Object.entries(faultsOfReads(world, use)).map(([name, fault]) => [name, blinding(world, fault)])

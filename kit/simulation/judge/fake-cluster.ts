@@ -13,7 +13,6 @@ import { type HistoryEntry, storeName } from '#simulators/api-server/store.ts'
 import type { Random } from '#simulators/random.ts'
 import { EventLoop } from '../event-loop.ts'
 import type { Write } from '../journal.ts'
-import type { NetworkFaults } from '../moves.ts'
 import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
@@ -252,12 +251,6 @@ export class FakeCluster implements SimulatedTime {
   /** Each message takes up to so much longer. */
   slowDown(delayMs: number): void {
     this.#link.faults = { delayMs }
-  }
-
-  /** Random faults of all requests, until the next call. */
-  disturb(faults: NetworkFaults): void {
-    this.judge.note(Object.keys(faults).length > 0 ? 'the network is slow, and loses messages' : 'the network is well')
-    this.#link.faults = faults
   }
 
   /** Each watch gets a BOOKMARK: an event without a change, which only says how far the watch has come. */
